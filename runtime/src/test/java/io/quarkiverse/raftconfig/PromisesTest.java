@@ -31,6 +31,8 @@ import org.yaml.snakeyaml.Yaml;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
+import io.quarkiverse.raftconfig.reason.ContextArguments;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.smallrye.config.WithDefault;
@@ -90,6 +92,16 @@ class PromisesTest {
         api.at("/components/schemas").properties()
                 .forEach(schema -> addSchema(schema.getKey(), schema.getValue(), sent.contains(schema.getKey())));
         assertKept("http-api.txt");
+    }
+
+    @Test
+    void theReasonCodes() throws IOException {
+        for (ReasonCode code : ReasonCode.values()) {
+            lines.add("code: " + code.id());
+            code.arguments().forEach(it -> lines.add(code.id() + ": " + it));
+        }
+        ContextArguments.ALL.forEach(it -> lines.add("any code: " + it));
+        assertKept("reason-codes.txt");
     }
 
     @Test

@@ -44,14 +44,15 @@ import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 class ArchitectureTest {
     private static final String ROOT = "io.quarkiverse.raftconfig";
 
-    /** The JDK, the null annotations, the message interface, and the time limits unless their group comes later. */
-    private static final List<String> EVERYWHERE = List.of("java..", "org.jspecify..", ROOT + ".log", ROOT + ".cluster");
+    /** The JDK, the null annotations, the messages and reasons, and the time limits unless their group comes later. */
+    private static final List<String> EVERYWHERE = List.of("java..", "org.jspecify..", ROOT + ".log", ROOT + ".reason",
+            ROOT + ".cluster");
 
     /** Each group uses only those before it. */
     private static final List<String> GROUPS = List.of("raft", "properties", "cluster", "writes", "runtime");
 
     /** Beside the groups. Users name classes of {@code health} and {@code tool}, so these can't move into one. */
-    private static final List<String> OTHERS = List.of("", "compat", "log", "health", "tool", "rest");
+    private static final List<String> OTHERS = List.of("", "compat", "log", "reason", "health", "tool", "rest");
 
     private static final String MICROPROFILE_CONFIG = "org.eclipse.microprofile.config..";
     private static final String SMALLRYE_CONFIG = "io.smallrye.config..";
@@ -67,6 +68,7 @@ class ArchitectureTest {
     private static Map<String, List<String>> arrows() {
         Map<String, List<String>> arrows = new TreeMap<>();
         arrows.put("", List.of(MICROPROFILE_CONFIG, MUTINY, "jakarta.inject..", "jakarta.enterprise.."));
+        arrows.put(".reason", List.of(ROOT));
         arrows.put(".raft", List.of());
         arrows.put(".raft.codec", List.of(ours("raft"), "javax.crypto.."));
         arrows.put(".properties", List.of());

@@ -4,21 +4,22 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** What an administrator can leave out in an emergency, with a reason. */
 enum AdminExemption {
-    FROM_TRIAL("without a trial", "trial=none", "why the value can't be tried first"),
-    FROM_APPROVAL("without approval", "approval=none", "why nobody can approve the change first");
+    FROM_TRIAL("without a trial", "trial", "why the value can't be tried first"),
+    FROM_APPROVAL("without approval", "approval", "why nobody can approve the change first");
 
     /** Begins the comment. */
     private final String without;
-    private final String parameter;
+    private final String skipped;
     /** What the reason must say. */
     private final String why;
 
-    AdminExemption(String without, String parameter, String why) {
+    AdminExemption(String without, String skipped, String why) {
         this.without = without;
-        this.parameter = parameter;
+        this.skipped = skipped;
         this.why = why;
     }
 
@@ -32,9 +33,9 @@ enum AdminExemption {
         String reason = write.transaction().comment();
         int lengthMax = WriteOptions.COMMENT_LENGTH_MAX - without.length() - 2;
         if (reason == null || reason.isBlank()) {
-            throw RejectedWrite.invalid("comment", "is required with " + parameter + ": " + why);
+            throw RejectedWrite.invalid("comment", ReasonCode.COMMENT_REQUIRED.of(skipped, why));
         } else if (reason.length() > lengthMax) {
-            throw RejectedWrite.invalid("comment", "must have at most " + lengthMax + " characters with " + parameter);
+            throw RejectedWrite.invalid("comment", "must have at most " + lengthMax + " characters for a write " + without);
         }
         return write.with(write.transaction().commented(without + ": " + reason));
     }

@@ -4,10 +4,11 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /** Which values the application could use. From any thread. No text has a value. */
 @FunctionalInterface
@@ -16,13 +17,13 @@ public interface ApplicationChecks {
     ApplicationChecks NONE = (name, value) -> List.of();
 
     /** What is wrong with {@code value} for {@code name}, and what is allowed; empty if nothing is. */
-    List<String> problems(String name, String value);
+    List<CodedReason> problems(String name, String value);
 
     /**
      * As {@link #problems}, for a value that the store has accepted before. A mapping may no longer have its name: then the
      * application does not see it.
      */
-    default List<String> problemsWhereDeclared(String name, String value) {
+    default List<CodedReason> problemsWhereDeclared(String name, String value) {
         return problems(name, value);
     }
 
@@ -32,7 +33,7 @@ public interface ApplicationChecks {
     }
 
     /** Why {@code value} is not a valid flag; null if it is one, or if this application can't check flags. */
-    default @Nullable String problemOfFlag(String value) {
+    default @Nullable CodedReason problemOfFlag(String value) {
         return null;
     }
 
@@ -41,8 +42,8 @@ public interface ApplicationChecks {
         return false;
     }
 
-    /** Why the application does not take the protected {@code name}, and the way out; null if it has no reason of its own. */
-    default @Nullable String whyProtected(String name) {
+    /** Why the application does not take the protected {@code name}; null if it has no reason of its own. */
+    default @Nullable CodedReason whyProtected(String name) {
         return null;
     }
 
@@ -60,7 +61,7 @@ public interface ApplicationChecks {
      * What would keep the application from starting after {@code changes}; empty if it could start, or can't start now either.
      * May block.
      */
-    default List<Violation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
+    default List<CodedViolation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
         return List.of();
     }
 

@@ -3,6 +3,8 @@ package io.quarkiverse.raftconfig.writes;
 import java.util.List;
 
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** An import would overwrite what others have changed. Nothing was changed. */
 public final class ChangedByOthers extends RuntimeException {
@@ -10,12 +12,14 @@ public final class ChangedByOthers extends RuntimeException {
 
     private final transient List<ImportDrift> drift;
 
-    ChangedByOthers(List<ImportDrift> drift) {
-        super("The import would overwrite changes that are not from its source: "
-                + PropertyName.shortened(drift, ImportDrift::name)
-                + ". Nothing was imported. Copy these changes to the file, or add drift=keep or drift=overwrite to the request",
-                null, false, false);
+    private ChangedByOthers(String message, List<ImportDrift> drift) {
+        super(message, null, true, false);
         this.drift = List.copyOf(drift);
+    }
+
+    static ChangedByOthers of(List<ImportDrift> drift) {
+        return CodedExceptions.create(ReasonCode.DRIFT.of(PropertyName.shortened(drift, ImportDrift::name)),
+                message -> new ChangedByOthers(message, drift));
     }
 
     public List<ImportDrift> drift() {

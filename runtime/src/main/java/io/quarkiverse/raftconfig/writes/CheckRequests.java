@@ -26,6 +26,8 @@ import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** {@link WriteRule#OTHER_APPLICATIONS}: turns a write into the question that {@code cluster.ask} brings to them. */
 final class CheckRequests {
@@ -74,9 +76,10 @@ final class CheckRequests {
         }
         return verdicts.thenApply(all -> all.seenBy(application))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(failure.getCause() instanceof Refused refused
-                        ? new Refused(refused.violations().stream()
-                                .map(it -> new Refused.Violation(names.contains(it.name()) ? it.name() : "write",
-                                        "can't be used by a running application. A dry run on a member shows the reason"))
+                        ? CodedExceptions.refused(refused.violations().stream()
+                                .map(it -> ReasonCode.REJECTED_BY_APPLICATION
+                                        .of("a running application. A dry run on a member shows the reason")
+                                        .at(names.contains(it.name()) ? it.name() : "write"))
                                 .distinct().toList())
                         : failure));
     }

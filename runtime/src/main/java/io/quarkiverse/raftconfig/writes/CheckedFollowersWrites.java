@@ -34,6 +34,8 @@ import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /**
  * Checks the writes of followers on a member. A follower is another application, which may be faulty or compromised: it
@@ -78,15 +80,22 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
         if (failure instanceof MalformedStateException || failure instanceof IllegalArgumentException) {
             return refused("this member can't read the write");
         } else if (failure instanceof NoLeader) {
-            return new RequestFailedException(RequestFailure.NO_LEADER, String.valueOf(failure.getMessage()));
+            return withCodes(RequestFailure.NO_LEADER, failure);
         } else if (failure instanceof OutcomeUnknown) {
             return new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, String.valueOf(failure.getMessage()));
         } else if (failure instanceof LimitExceeded limit && limit.kind() == LimitExceeded.Kind.TOO_MANY_REQUESTS) {
             return new RequestFailedException(RequestFailure.TOO_MANY_REQUESTS, String.valueOf(failure.getMessage()));
         } else if (failure instanceof RaftConfigException) {
-            return refused(String.valueOf(failure.getMessage()));
+            return withCodes(RequestFailure.CONFLICT, failure);
         }
         return new CompletionException(failure);
+    }
+
+    /** Without the hints of the Java API: the follower adds those for its caller. */
+    private static RequestFailedException withCodes(RequestFailure kind, Throwable failure) {
+        List<CodedViolation> violations = CodedExceptions.violationsOf(failure);
+        return new RequestFailedException(kind, violations.isEmpty() ? String.valueOf(failure.getMessage())
+                : violations.stream().map(it -> it.sentence().strip()).collect(Collectors.joining("; ")), violations);
     }
 
     /** A follower names itself in its writes, and others may pass them on. */

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /**
  * The result of a {@link Write}, without internal names. Secrets may be encrypted.
@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
  * @param startProblems why applications could not start in the state that a rollback or an undo restores
  */
 public record CompletedWrite(Outcome outcome, @Nullable Proposal proposal, @Nullable List<PropertyChange> rolledBack,
-        List<PlanEvent> plans, List<PlannedChange> cancelled, Verdicts verdicts, List<Violation> startProblems) {
+        List<PlanEvent> plans, List<PlannedChange> cancelled, Verdicts verdicts, List<CodedViolation> startProblems) {
 
     static CompletedWrite of(Outcome outcome) {
         return new CompletedWrite(outcome, null, null, List.of(), List.of(), Verdicts.NOT_ASKED, List.of());
@@ -55,7 +55,7 @@ public record CompletedWrite(Outcome outcome, @Nullable Proposal proposal, @Null
         return new CompletedWrite(other, proposal, rolledBack, plans, cancelled, verdicts, startProblems);
     }
 
-    CompletedWrite with(Verdicts received, List<Violation> problems) {
+    CompletedWrite with(Verdicts received, List<CodedViolation> problems) {
         return new CompletedWrite(outcome, proposal, rolledBack, plans, cancelled, received, problems);
     }
 

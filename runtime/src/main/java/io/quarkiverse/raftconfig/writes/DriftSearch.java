@@ -61,7 +61,7 @@ public final class DriftSearch {
                 : new DriftSearch(new ImportSourceMarks(source, context.visible(), context.encryption().names()))
                         .overwrittenBy(write.transaction().changes());
         if (!drift.isEmpty()) {
-            throw new ChangedByOthers(drift);
+            throw ChangedByOthers.of(drift);
         }
     }
 

@@ -12,6 +12,8 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
  * Checks the flags of one write for all applications, also while they don't run. Other values below the prefix are not checked:
@@ -33,7 +35,7 @@ public final class FlagChecks {
     }
 
     /** Null if {@code change} is accepted. */
-    public @Nullable String problem(Change change) {
+    public @Nullable CodedReason problem(Change change) {
         String name = change.name();
         String value = change.value();
         if (value == null || !FeatureFlags.isName(name)) {
@@ -44,17 +46,15 @@ public final class FlagChecks {
         String replacedName = isNew ? ParsedName.of(name).withoutProfile() : name;
         String replaced = isRemoved.test(replacedName) ? null : storedFlag(replacedName);
         if (!FeatureFlags.isValue(value)) {
-            String problem = replaced == null ? null : validator.values().problemOfFlag(value);
+            CodedReason problem = replaced == null ? null : validator.values().problemOfFlag(value);
             return problem == null ? null
-                    : problem + ". " + PropertyName.printable(replacedName)
-                            + " holds a flag; to store something else, remove it first";
+                    : problem.withMessage(problem.message() + ". " + PropertyName.printable(replacedName)
+                            + " holds a flag; to store something else, remove it first");
         } else if (replaced != null && !FeatureFlags.isBoolean(replaced) && !value.contains("{")) {
             // Each evaluation would fail. The value may even be the name of a variant, such as "on" or "50%".
-            return "would become a boolean flag, but the variants of " + PropertyName.printable(replacedName)
-                    + " have another type. "
-                    + "To choose a variant, write its JSON with another defaultVariant, or use the console";
+            return ReasonCode.FLAG_TYPE_CHANGED.of(PropertyName.printable(replacedName));
         }
-        String problem = validator.values().problemOfFlag(value);
+        CodedReason problem = validator.values().problemOfFlag(value);
         return problem == null && isNew ? problemOfSecondName(name) : problem;
     }
 
@@ -65,11 +65,11 @@ public final class FlagChecks {
     }
 
     /** Of two names that differ only by quotes, one would have no effect. */
-    private @Nullable String problemOfSecondName(String name) {
+    private @Nullable CodedReason problemOfSecondName(String name) {
         String other = names.computeIfAbsent(FeatureFlags.profileOf(name), this::storedByKey)
                 .putIfAbsent(FeatureFlags.keyOf(name), name);
         return other == null || other.equals(name) ? null
-                : "is the same flag as " + PropertyName.printable(other) + ". Use that name, or remove it";
+                : ReasonCode.SAME_FLAG.of(PropertyName.printable(other));
     }
 
     private Map<String, String> storedByKey(String profile) {

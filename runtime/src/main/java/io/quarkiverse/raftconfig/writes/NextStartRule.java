@@ -5,14 +5,16 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
-import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ContextArguments;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
  * {@link WriteRule#NEXT_START}: rejects a write if the application on this node could start before it, but not after it. The
@@ -20,7 +22,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
  * after the planned ends counts too.
  */
 public record NextStartRule(ApplicationChecks values) {
-    private static final String AFTER_ENDS = ". This concerns the time after the planned end of a temporary value: see GET /plans";
+    private static final String AFTER_ENDS = ". This concerns the time after the planned end of a temporary value";
 
     boolean mayReject(Write write) {
         return write.changes().filter(it -> !InternalNames.contain(it.name())).anyMatch(values::mayPreventNextStart);
@@ -28,23 +30,24 @@ public record NextStartRule(ApplicationChecks values) {
 
     /** May block. */
     void check(Write write, WriteContext context) {
-        List<Violation> problems = write.kind() instanceof UndoWrite && UndoWrite.restoresState(write, context) ? List.of()
+        List<CodedViolation> problems = write.kind() instanceof UndoWrite && UndoWrite.restoresState(write, context) ? List.of()
                 : problems(write, context, true);
         if (problems.isEmpty()) {
             return;
         }
         // A follower may be compromised, so it does not learn what the application declares.
-        throw new Refused(write.origin() != Write.Origin.FOLLOWER ? problems
-                : problems.stream().map(it -> new Violation(it.name(),
-                        "would keep the application of the members from starting after this write")).distinct().toList());
+        throw CodedExceptions.refused(write.origin() != Write.Origin.FOLLOWER ? problems
+                : problems.stream().map(it -> ReasonCode.PREVENTS_START
+                        .of("would keep the application of the members from starting after this write").at(it.name()))
+                        .distinct().toList());
     }
 
     /** Also for a write that may prevent the start. May block. */
-    List<Violation> problems(Write write, WriteContext context) {
+    List<CodedViolation> problems(Write write, WriteContext context) {
         return problems(write, context, false);
     }
 
-    private List<Violation> problems(Write write, WriteContext context, boolean exemptsRollback) {
+    private List<CodedViolation> problems(Write write, WriteContext context, boolean exemptsRollback) {
         Transaction transaction = write.transaction();
         if (!mayReject(write) || !(context.preview(transaction) instanceof Outcome.Applied outcome)) {
             return List.of();
@@ -53,7 +56,7 @@ public record NextStartRule(ApplicationChecks values) {
         changes.addAll(write.internal());
         boolean isTemporary = write.schedule().until() != null;
         DecryptedState state = context.decrypted();
-        List<Violation> problems = problems(changes, isTemporary, state);
+        List<CodedViolation> problems = problems(changes, isTemporary, state);
         return exemptsRollback && !problems.isEmpty() && write.kind() instanceof ApprovalWrite
                 && isProposedRollback(ApprovalWrite.proposalOf(write), changes, isTemporary, state) ? List.of() : problems;
     }
@@ -69,14 +72,16 @@ public record NextStartRule(ApplicationChecks values) {
      * @param changes may store the ends of some of them
      * @param isTemporary whether all of them end
      */
-    public List<Violation> problems(List<Change> changes, boolean isTemporary, DecryptedState state) {
-        List<Violation> now = values.problemsOfNextStart(
+    public List<CodedViolation> problems(List<Change> changes, boolean isTemporary, DecryptedState state) {
+        List<CodedViolation> now = values.problemsOfNextStart(
                 changes.stream().filter(it -> !InternalNames.contain(it.name())).toList(), state.after(List.of()));
         List<Change> ends = !now.isEmpty() || isTemporary ? List.of()
                 : state.plans().stream().filter(it -> it.kind() == PlannedChange.Kind.END)
                         .map(it -> new Change(it.name(), it.value(), Expectation.none())).toList();
         return ends.isEmpty() ? now
                 : values.problemsOfNextStart(Plans.permanent(changes), state.after(ends)).stream()
-                        .map(it -> new Violation(it.name(), it.message() + AFTER_ENDS)).toList();
+                        .map(it -> it.reason().withMessage(it.message() + AFTER_ENDS)
+                                .with(ContextArguments.AFTER_PLANNED_END, true).at(it.name()))
+                        .toList();
     }
 }

@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 import io.smallrye.mutiny.Uni;
 
@@ -47,12 +48,12 @@ record OtherApplicationsCheck(NodeCalls calls, WriteValidator validator, RuleSta
     }
 
     /** What {@link WriteRule#OTHER_APPLICATIONS} and {@link WriteRule#KNOWN_NAMES} would find. */
-    Uni<List<Violation>> problems(Write write, WriteContext context) {
+    Uni<List<CodedViolation>> problems(Write write, WriteContext context) {
         return Uni.createFrom()
                 .completionStage(() -> verdicts(write.with(Write.Option.DRY_RUN), context, calls.deadline(write.timeout())))
                 .invoke(verdicts -> new UsageRules(validator, write, context, verdicts).checkKnown())
-                .replaceWith(List.<Violation> of())
-                .onFailure(Refused.class).recoverWithItem(Refused::violations);
+                .replaceWith(List.<CodedViolation> of())
+                .onFailure(Refused.class).recoverWithItem(refused -> CodedExceptions.violationsOf(refused));
     }
 
     private CompletableFuture<Verdicts> verdicts(Write write, WriteContext context, Deadline deadline) {
@@ -70,9 +71,9 @@ record OtherApplicationsCheck(NodeCalls calls, WriteValidator validator, RuleSta
         CompletableFuture<Verdicts> ofOthers = calls.askingOthers(
                 () -> CheckRequests.ofStart(write, context, context.secretsIn(write)), false, true,
                 deadline);
-        List<Violation> own = new NextStartRule(validator.values()).problems(write, context);
+        List<CodedViolation> own = new NextStartRule(validator.values()).problems(write, context);
         return ofOthers.handle((verdicts, failure) -> failure != null && failure.getCause() instanceof Refused refused
-                ? Verdicts.NOT_ASKED.alsoRejected(refused.violations())
+                ? Verdicts.NOT_ASKED.alsoRejected(CodedExceptions.violationsOf(refused))
                 : failure == null ? verdicts : Verdicts.NOT_ASKED).thenApply(verdicts -> verdicts.alsoRejected(own));
     }
 }

@@ -5,11 +5,11 @@ import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /** One write on its way through the {@link Writer}: its deadline, and how far it has come, for the audit log. */
 final class PendingWrite {
@@ -23,7 +23,7 @@ final class PendingWrite {
     volatile Verdicts verdicts = Verdicts.NOT_ASKED;
 
     /** See {@link CompletedWrite#startProblems}. */
-    volatile List<Violation> startProblems = List.of();
+    volatile List<CodedViolation> startProblems = List.of();
     /** With what the rules have added. */
     volatile Write write;
     /**

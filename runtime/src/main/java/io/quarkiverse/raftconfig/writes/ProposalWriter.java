@@ -6,6 +6,7 @@ import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Stores a write that needs the approval of a second person as a proposal. */
@@ -31,8 +32,7 @@ record ProposalWriter(NodeCalls calls, DryRunner dryRuns, CommandSender sender) 
         return calls.raisingFeatureLevel(write.kind().proposalFeatureLevel(), pending.deadline)
                 .thenComposeAsync(obstacle -> {
                     if (!obstacle.isEmpty()) {
-                        throw RejectedWrite.conflict("The change needs the approval of a second person, but " + obstacle
-                                + ". An administrator can write it at once with approval=none and a comment");
+                        throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT, ReasonCode.APPROVAL_UNAVAILABLE.of(obstacle));
                     }
                     return sender.send(pending, write.kind().encodeProposal(write), context);
                 }, pending.others);

@@ -3,6 +3,9 @@ package io.quarkiverse.raftconfig.writes;
 import java.util.Collection;
 import java.util.List;
 
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+
 /** A write is rejected for a reason that has no exception in the Java API. Nothing was changed. */
 public final class RejectedWrite extends RuntimeException {
     private final Reason reason;
@@ -29,7 +32,7 @@ public final class RejectedWrite extends RuntimeException {
     }
 
     private RejectedWrite(Reason reason, String field, List<String> applications, String message) {
-        super(message, null, false, false);
+        super(message, null, true, false);
         this.reason = reason;
         this.field = field;
         this.applications = applications;
@@ -37,6 +40,14 @@ public final class RejectedWrite extends RuntimeException {
 
     static RejectedWrite invalid(String field, String message) {
         return new RejectedWrite(Reason.INVALID, field, List.of(), message);
+    }
+
+    static RejectedWrite invalid(String field, CodedReason why) {
+        return CodedExceptions.create(why, message -> invalid(field, message));
+    }
+
+    static RejectedWrite of(Reason reason, CodedReason why) {
+        return CodedExceptions.create(why, message -> new RejectedWrite(reason, message));
     }
 
     static RejectedWrite unchecked(Collection<String> applications, String message) {

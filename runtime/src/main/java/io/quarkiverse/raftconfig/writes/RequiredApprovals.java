@@ -7,6 +7,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
  * {@link WriteRule#APPROVAL} and {@link WriteRule#PROPOSABLE}: a write of properties in {@code names.approval} becomes a
@@ -45,11 +46,10 @@ record RequiredApprovals(NameRules names) {
             throw new RejectedWrite(RejectedWrite.Reason.NO_AUTHOR,
                     "A change that a second person approves needs an author, but the caller has no name");
         } else if (!transaction.compares().isEmpty() || !transaction.otherwise().isEmpty()) {
-            throw WriteErrors.refused("compare", "is not possible for changes that a second person must approve "
-                    + "(quarkus.raft-config.names.approval or names.application-approval). Send the changes without it");
+            throw WriteErrors.refused("compare", ReasonCode.APPROVAL_WITH_COMPARE.of());
         } else if (trial != null && (trial.leavesOut() || trial.acceptsUnjudged())) {
             throw RejectedWrite.invalid(trial.leavesOut() ? "leaveOut" : "unjudged",
-                    "must be sent with the approval, because the trial begins then");
+                    ReasonCode.NOT_POSSIBLE.of("must be sent with the approval, because the trial begins then"));
         }
     }
 }

@@ -7,12 +7,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
  * {@link WriteRule#REQUIRED_TRIAL}: rejects new values of the properties in {@code names.trial} if the write has no trial. In
@@ -32,25 +33,21 @@ public record RequiredTrials(WriteValidator validator) {
             return listed.isEmpty() ? write : AdminExemption.FROM_TRIAL.granted(write, listed);
         } else if (!write.is(Write.Option.DRY_RUN)) {
             WriteErrors.refuse(write.changes().flatMap(it -> Stream.ofNullable(problem(it, write, state))
-                    .map(problem -> new Violation(PropertyName.printable(it.name()), problem))).distinct().toList());
+                    .map(problem -> problem.at(PropertyName.printable(it.name())))).distinct().toList());
         }
         return write;
     }
 
     /** Why {@code change} needs a trial that {@code write} does not have; null if it needs none. */
-    public @Nullable String problem(Change change, Write write, ClientVisibleState state) {
+    public @Nullable CodedReason problem(Change change, Write write, ClientVisibleState state) {
         boolean isPlan = Plans.isPlan(change.name());
         if ((write.trial() != null && !isPlan) || write.is(Write.Option.WITHOUT_TRIAL) || !validator.needsTrial(change.name())
                 || isKnown(change, state)) {
             return null;
         }
-        return "must be tried before it is written: quarkus.raft-config.names."
-                + (validator.names().isTriedForApplication(change.name()) ? "application-trial" : "trial")
-                + " lists it, or a property whose value refers to it. "
-                + (write.schedule().isLater() || isPlan
-                        ? "That is not possible for a change that begins later. Make it then, with trial=20s. An administrator can plan it"
-                        : "Add trial=20s to the request. An administrator can write it at once")
-                + " with trial=none and a comment";
+        ReasonCode code = write.schedule().isLater() || isPlan ? ReasonCode.TRIAL_REQUIRED_LATER : ReasonCode.TRIAL_REQUIRED;
+        return code.of("quarkus.raft-config.names."
+                + (validator.names().isTriedForApplication(change.name()) ? "application-trial" : "trial"));
     }
 
     /** Whether the property has this value, or had it before the last change. The values of secrets are not compared. */

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -22,6 +21,7 @@ import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** The code of each {@link WriteRule}: the short ones are here, the others have a class. */
 final class RuleChecks {
@@ -100,15 +100,14 @@ final class RuleChecks {
         } else if (secretReaders.node().isFollower()) {
             throw RejectedWrite.conflict("Nothing was written, because followers can't write secrets. Send it to a member");
         } else if (!validator.encryption().isOn()) {
-            throw RejectedWrite.conflict("Nothing was written, because secret=true needs a key. Create one with openssl rand "
-                    + "-base64 32, set it as quarkus.raft-config.secrets.key on all members, and restart them one by one");
+            throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT, ReasonCode.SECRET_NEEDS_KEY.of());
         }
     }
 
     private static void checkTimes(Write write, WriteContext context) {
         if (!write.schedule().isNow() && !write.transaction().compares().isEmpty()) {
             throw WriteErrors.refused(write.schedule().isLater() ? "at" : "until",
-                    "is not possible for a transaction with a comparison");
+                    ReasonCode.NOT_POSSIBLE.of("is not possible for a transaction with a comparison"));
         } else if (!write.schedule().isNow() && write.transaction().idempotencyKey() == null) {
             requireFuture(write, context);
         }
@@ -128,7 +127,8 @@ final class RuleChecks {
             throw tooLate(write, "until",
                     schedule.isLater() ? "must be later than at" : trial == null ? future : "must be after the trial");
         } else if ((end == null ? begin : end).isAfter(LATEST)) {
-            throw WriteErrors.refused(begin.isAfter(LATEST) ? "at" : "until", "must be before the year 10000");
+            throw WriteErrors.refused(begin.isAfter(LATEST) ? "at" : "until",
+                    ReasonCode.INVALID_TIME.of("must be before the year 10000"));
         }
     }
 
@@ -138,8 +138,8 @@ final class RuleChecks {
                     .conflict("It is too late for proposal " + ApprovalWrite.proposalOf(write) + ": " + field + " " + message
                             + ". Propose the change again");
         }
-        return write.origin() == Write.Origin.HTTP ? RejectedWrite.invalid(field, message)
-                : WriteErrors.refused(field, message);
+        return write.origin() == Write.Origin.HTTP ? RejectedWrite.invalid(field, ReasonCode.INVALID_TIME.of(message))
+                : WriteErrors.refused(field, ReasonCode.INVALID_TIME.of(message));
     }
 
     /**
@@ -150,8 +150,7 @@ final class RuleChecks {
         if (!write.is(Write.Option.UNCONDITIONAL)) {
             return write;
         } else if (write.kind() instanceof ImportWrite) {
-            throw new RejectedWrite(RejectedWrite.Reason.NO_CONDITION, "An import must name the revision that the file is "
-                    + "based on: send the ETag of the export or of GET /properties as If-Match");
+            throw RejectedWrite.of(RejectedWrite.Reason.NO_CONDITION, ReasonCode.IMPORT_NEEDS_REVISION.of());
         }
         Predicate<Change> putsSecret = needingIfMatch(write, context);
         UnaryOperator<Change> onlyIfAbsent = it -> putsSecret.test(it) ? new Change(it.name(), it.value(), Expectation.absent())
@@ -160,8 +159,7 @@ final class RuleChecks {
         if (secret == null) {
             return write;
         } else if (write.kind() instanceof RollbackWrite) {
-            throw new RejectedWrite(RejectedWrite.Reason.NO_CONDITION, secret.name() + " is secret. To restore its value, send "
-                    + "the ETag of GET /properties as If-Match, or If-Match: *");
+            throw RejectedWrite.of(RejectedWrite.Reason.NO_CONDITION, ReasonCode.SECRET_ROLLED_BACK.of(secret.name()));
         }
         // A compare shows that the client knows the secret, but only if the compare holds.
         Transaction transaction = write.transaction();
@@ -190,8 +188,9 @@ final class RuleChecks {
     static Throwable explained(Throwable failure, Write write) {
         return failure instanceof RevisionMismatch mismatch
                 && write.changes().anyMatch(it -> it.name().equals(mismatch.name()) && isGuard(it, write))
-                        ? new RejectedWrite(RejectedWrite.Reason.NO_CONDITION, mismatch.getMessage()
-                                + ", and is secret. To overwrite it, send its ETag as If-Match, or If-Match: *")
+                        ? RejectedWrite.of(RejectedWrite.Reason.NO_CONDITION,
+                                ReasonCode.SECRET_EXISTS.of(String.valueOf(mismatch.getMessage())).with("name",
+                                        mismatch.name()))
                         : failure;
     }
 
@@ -202,16 +201,13 @@ final class RuleChecks {
                 .filter(it -> InternalNames.contain(it) && !StoredToken.isStored(it))
                 .toList();
         if (write.origin() == Write.Origin.HTTP) {
-            WriteErrors.refuse(names.stream().filter(Proposal::isStored).map(it -> new Violation(PropertyName.printable(it),
-                    "is a part of a proposal. GET /proposals lists it. Approve it with POST /proposals/{revision}/approval, "
-                            + "or end it with DELETE /proposals/{revision}"))
+            WriteErrors.refuse(names.stream().filter(Proposal::isStored)
+                    .map(it -> ReasonCode.NAME_OF_PROPOSAL.of().at(PropertyName.printable(it)))
                     .toList());
         }
         if (!(write.kind() instanceof ImportWrite)) {
-            WriteErrors.refuse(names.stream().map(it -> new Violation(PropertyName.printable(it),
-                    "is reserved for planned changes and proposals. Write "
-                            + PropertyName.printable(InternalNames.propertyOf(it))
-                            + " instead, with ?at= or ?until= (in Java, withAt or withUntil) to plan its change"))
+            WriteErrors.refuse(names.stream().map(it -> ReasonCode.NAME_RESERVED
+                    .of(PropertyName.printable(InternalNames.propertyOf(it))).at(PropertyName.printable(it)))
                     .toList());
         }
     }
@@ -234,9 +230,8 @@ final class RuleChecks {
         List<Change> removals = write.changes().filter(it -> it.value() == null).toList();
         if (removals.size() > write.importLimits().removalsMax()) {
             throw WriteErrors.refused("maxRemovals",
-                    "is " + write.importLimits().removalsMax() + ", but the import would remove "
-                            + removals.size() + ": " + PropertyName.shortened(removals, Change::name)
-                            + ". Check the file, or raise maxRemovals");
+                    ReasonCode.TOO_MANY_REMOVALS.of(write.importLimits().removalsMax(), removals.size(),
+                            PropertyName.shortened(removals, Change::name)));
         }
     }
 
@@ -251,14 +246,14 @@ final class RuleChecks {
             // A property has one plan, and a begin would replace the end.
             PlannedChange planned = context.visible().planOf(change.name());
             if (write.schedule().isLater() && planned != null && planned.kind() == PlannedChange.Kind.END) {
-                throw WriteErrors.refused(change.name(), "has a value that ends at " + planned.at()
-                        + ". No other change can be planned before that: wait, or cancel the end");
+                throw WriteErrors.refused(change.name(), ReasonCode.END_PLANNED.of(planned.at()));
             }
             // Otherwise it would count as absent, and the end would remove it.
             for (Property needed : Plans.withItsPlan(context.stored(), change.name())) {
                 if (context.encryption().clear(needed) == null) {
-                    throw WriteErrors.refused(change.name(), "can't be planned, because its earlier value "
-                            + context.encryption().whyUnreadable(needed.value()));
+                    throw WriteErrors.refused(change.name(),
+                            ReasonCode.KEY_UNAVAILABLE.of("can't be planned, because its earlier value "
+                                    + context.encryption().whyUnreadable(needed.value())));
                 }
             }
         }

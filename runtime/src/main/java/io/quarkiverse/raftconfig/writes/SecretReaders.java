@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
@@ -32,6 +31,8 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** Finds the running applications that read a secret, and could not decrypt it. May block. */
 record SecretReaders(Node node, WriteValidator validator) {
@@ -56,9 +57,9 @@ record SecretReaders(Node node, WriteValidator validator) {
     }
 
     /** The shared secrets among {@code names} that an application reads although one of its tokens excludes them. */
-    private List<Violation> withheld(List<String> names, WriteContext context, Verdicts verdicts) {
+    private List<CodedViolation> withheld(List<String> names, WriteContext context, Verdicts verdicts) {
         List<TokenScope> scopes = StoredToken.in(context.stored()).stream().map(StoredToken::scope).toList();
-        List<Violation> violations = new ArrayList<>();
+        List<CodedViolation> violations = new ArrayList<>();
         for (String name : names) {
             Set<String> excluded = scopes.stream().filter(it -> it.excludesSecret(name)).map(TokenScope::application)
                     .collect(Collectors.toSet());
@@ -66,18 +67,15 @@ record SecretReaders(Node node, WriteValidator validator) {
                     .filter(build -> excluded.contains(build.application()) && reads(build, name, verdicts))
                     .map(Build::application).distinct().toList();
             if (!readers.isEmpty() && violations.size() < WriteValidator.IMPORT_VIOLATIONS_MAX) {
-                violations.add(new Violation(PropertyName.printable(name),
-                        "is a shared secret, but these applications read it and have a token without shared secrets: "
-                                + PropertyName.shortened(readers, it -> it)
-                                + ". Store it for each application with secret=true, or replace these tokens with ones from an administrator. An "
-                                + "administrator can go on anyway, with unreadable=accept"));
+                violations.add(ReasonCode.SECRET_WITHHELD.of(PropertyName.shortened(readers, it -> it))
+                        .at(PropertyName.printable(name)));
             }
         }
         return violations;
     }
 
     /** Null unless the removal of the own property {@code name} leaves its application with a shared secret that it lacks. */
-    private @Nullable Violation revealedBy(String name, WriteContext context, Verdicts verdicts) {
+    private @Nullable CodedViolation revealedBy(String name, WriteContext context, Verdicts verdicts) {
         String application = ParsedName.of(name).profile();
         String plain = ParsedName.of(name).withoutProfile();
         if (application == null || context.visible().find(name) == null) {
@@ -92,10 +90,8 @@ record SecretReaders(Node node, WriteValidator validator) {
                 .filter(shared -> context.visible().tokens().stream().map(StoredToken::scope)
                         .anyMatch(scope -> scope.application().equals(application) && !scope.readsSharedSecrets()))
                 .findFirst()
-                .map(shared -> new Violation(PropertyName.printable(name), "hides the shared secret "
-                        + PropertyName.printable(shared.name())
-                        + ", which a token of the application does not cover. Without it, "
-                        + "the application could not start. An administrator can replace that token, or go on with unreadable=accept"))
+                .map(shared -> ReasonCode.SECRET_UNCOVERED.of(PropertyName.printable(shared.name()))
+                        .at(PropertyName.printable(name)))
                 .orElse(null);
     }
 
@@ -112,20 +108,17 @@ record SecretReaders(Node node, WriteValidator validator) {
     }
 
     /** @param verdicts of the other applications about these {@code names} */
-    List<Violation> withoutKey(int keyId, Collection<String> names, Verdicts verdicts) {
+    List<CodedViolation> withoutKey(int keyId, Collection<String> names, Verdicts verdicts) {
         List<Build> lacking = caveats().entrySet().stream().filter(it -> !it.getValue().keys().contains(keyId))
                 .map(Map.Entry::getKey).toList();
-        List<Violation> violations = new ArrayList<>();
+        List<CodedViolation> violations = new ArrayList<>();
         for (String name : names) {
             List<String> readers = lacking.stream().filter(build -> reads(build, name, verdicts)).map(Build::application)
                     .distinct().toList();
             if (!readers.isEmpty() && violations.size() < WriteValidator.IMPORT_VIOLATIONS_MAX) {
-                violations.add(new Violation(PropertyName.printable(name),
-                        "would be encrypted with the key " + EncryptedValue.hex(keyId)
-                                + ", which running instances of these applications lack: "
-                                + PropertyName.shortened(readers, it -> it)
-                                + ". Set quarkus.raft-config.secrets.key there, and restart them. An administrator can go on "
-                                + "anyway, with unreadable=accept"));
+                violations.add(ReasonCode.SECRET_UNREADABLE
+                        .of(EncryptedValue.hex(keyId), PropertyName.shortened(readers, it -> it))
+                        .at(PropertyName.printable(name)));
             }
         }
         return violations;

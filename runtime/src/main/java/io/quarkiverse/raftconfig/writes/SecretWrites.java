@@ -9,7 +9,6 @@ import java.util.function.UnaryOperator;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
@@ -22,6 +21,7 @@ import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Keeps the secrets of a write from others: encrypts them for the leader, and leaves them out of checks. Thread-safe. */
@@ -67,9 +67,9 @@ final class SecretWrites {
         if (!SecretEncryption.hasSecret(transaction, names)) {
             return CompletableFuture.completedFuture(transaction);
         } else if (encryption.lacksEveryKey(node.state())) {
-            return CompletableFuture.failedFuture(new Refused(List.of(new Refused.Violation("secrets.key",
+            return CompletableFuture.failedFuture(WriteErrors.refused("secrets.key", ReasonCode.KEY_UNAVAILABLE.of(
                     "is not set on this node, but the secrets of this cluster are encrypted. Set "
-                            + "quarkus.raft-config.secrets.key as on the other nodes, or write through one of them"))));
+                            + "quarkus.raft-config.secrets.key as on the other nodes, or write through one of them")));
         } else if (!encryption.isOn() && !isRequired) {
             return CompletableFuture.completedFuture(transaction);
         }
@@ -88,7 +88,8 @@ final class SecretWrites {
 
     private Transaction inClearText(Transaction transaction, boolean isRequired, String why) {
         if (isRequired) {
-            throw WriteErrors.refused("secret", "can't be encrypted, so nothing was written: " + why);
+            throw WriteErrors.refused("secret",
+                    ReasonCode.KEY_UNAVAILABLE.of("can't be encrypted, so nothing was written: " + why));
         }
         encryption.storesClearText(why);
         return transaction;

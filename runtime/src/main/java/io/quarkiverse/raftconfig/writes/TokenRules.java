@@ -5,10 +5,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
  * Decides which tokens a caller may create. An application and a profile are both stored as {@code %name.}, so these rules keep
@@ -45,29 +46,31 @@ public record TokenRules(List<StoredToken> tokens, List<String> profilesOfOwners
     }
 
     /** @param running the builds of the applications that run now */
-    public List<Violation> problemsOfNewToken(String application, List<String> profiles, Collection<Build> running) {
-        List<Violation> problems = new ArrayList<>();
+    public List<CodedViolation> problemsOfNewToken(String application, List<String> profiles, Collection<Build> running) {
+        List<CodedViolation> problems = new ArrayList<>();
         profiles.stream().filter(profile -> !profile.equals(application) && isApplication(profile, running))
-                .forEach(profile -> problems.add(new Violation("profiles", "must not have " + profile
-                        + ", which is another application. The token would read its properties and secrets")));
+                .forEach(profile -> problems.add(ReasonCode.INVALID_INPUT.of("must not have " + profile
+                        + ", which is another application. The token would read its properties and secrets").at("profiles")));
         problems.addAll(problemsIfProfile(application,
                 "which would read its properties and secrets. Choose another name, or withdraw that token"));
         return problems;
     }
 
     /** A name that is in use as a profile can't be retired, because other applications read its properties. */
-    public List<Violation> problemsOfRetirement(String application) {
+    public List<CodedViolation> problemsOfRetirement(String application) {
         return problemsIfProfile(application, "so it can't be retired. Withdraw that token first");
     }
 
-    private List<Violation> problemsIfProfile(String application, String advice) {
-        List<Violation> problems = new ArrayList<>();
+    private List<CodedViolation> problemsIfProfile(String application, String advice) {
+        List<CodedViolation> problems = new ArrayList<>();
         if (profilesOfOwners.contains(application) && !PropertyName.isStandardProfile(application)) {
-            problems.add(new Violation("application", "is a profile in quarkus.raft-config.rights.applications.profiles"));
+            problems.add(ReasonCode.INVALID_INPUT.of("is a profile in quarkus.raft-config.rights.applications.profiles")
+                    .at("application"));
         }
         tokens.stream().filter(it -> it.scope().sharesProfile(application)).findFirst()
-                .ifPresent(it -> problems.add(new Violation("application",
-                        "is a profile of the token " + it.id() + " of " + it.scope().application() + ", " + advice)));
+                .ifPresent(it -> problems.add(ReasonCode.INVALID_INPUT
+                        .of("is a profile of the token " + it.id() + " of " + it.scope().application() + ", " + advice)
+                        .at("application")));
         return problems;
     }
 

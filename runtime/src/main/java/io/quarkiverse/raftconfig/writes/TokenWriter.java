@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
  * Creates and withdraws the tokens of applications. No property changes, so this is not a {@link Write}. The caller checks the
@@ -64,9 +65,8 @@ public record TokenWriter(NodeCalls calls) {
      */
     public CompletableFuture<Long> withdraw(String application, String id, String by, Duration timeout) {
         Deadline deadline = calls.deadline(timeout);
-        Supplier<RejectedWrite> notFound = () -> new RejectedWrite(RejectedWrite.Reason.NOT_FOUND, "The application "
-                + application + " has no token " + id + ". GET /applications/" + application
-                + "/tokens lists its tokens");
+        Supplier<RejectedWrite> notFound = () -> RejectedWrite.of(RejectedWrite.Reason.NOT_FOUND,
+                ReasonCode.NO_SUCH_TOKEN.of(application, id));
         return calls.reading(ReadOptions.LINEARIZABLE, deadline).thenComposeAsync(state -> {
             StoredToken token = StoredToken.in(state).stream()
                     .filter(it -> it.id().equals(id) && it.scope().application().equals(application))

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.RaftConfigException;
-import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.TrialFailed;
 import io.quarkiverse.raftconfig.WriteOptions;
@@ -31,6 +29,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
 import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** Lets instances try the values of one write before it is made. Thread-safe. */
 public final class TrialBeforeWrite {
@@ -129,8 +129,8 @@ public final class TrialBeforeWrite {
 
     private synchronized CoordinatedTrial begin(Node node, CoordinatedTrial.Values values) {
         if (!(node instanceof MemberNode member)) {
-            throw new Refused(List.of(new Violation("trial",
-                    "is only possible on a member, and this node follows the members. Send the write to one of them")));
+            throw WriteErrors.refused("trial", ReasonCode.NOT_POSSIBLE
+                    .of("is only possible on a member, and this node follows the members. Send the write to one of them"));
         }
         CoordinatedTrial trial = member.startTrial(values);
         coordinated = trial;
@@ -152,18 +152,18 @@ public final class TrialBeforeWrite {
     private static RaftConfigException failure(Verdict verdict, List<String> names, PublishedState now) {
         if (verdict.reason() == Reason.OBJECTED) {
             boolean isOne = names.size() == 1;
-            return new Refused(verdict.results().stream().map(it -> isOne
-                    ? new Violation(PropertyName.printable(names.get(0)), "was tried: " + it.shown())
-                    : new Violation("trial", "has failed: " + it.shown())).toList());
+            return CodedExceptions.refused(verdict.results().stream()
+                    .map(it -> ReasonCode.TRIAL_OBJECTED.of((isOne ? "was tried: " : "has failed: ") + it.shown())
+                            .with("instance", PropertyName.printable(it.instance()))
+                            .at(isOne ? PropertyName.printable(names.get(0)) : "trial"))
+                    .toList());
         } else if (verdict.reason() == Reason.OVERTAKEN) {
             Property first = names.isEmpty() ? null : now.find(names.get(0));
             return new RevisionMismatch(names.isEmpty() ? Outcome.WHOLE_STATE : names.get(0),
                     first == null ? 0 : first.revision());
         }
-        return new TrialFailed(verdict.reason() != Reason.UNJUDGED ? verdict.why()
-                : verdict.why()
-                        + ". Send requests to each instance during the trial, give the applications a health check with "
-                        + "@HealthGroup(\"trial\") that uses the values, or accept this with unjudged=accept "
-                        + "(WriteOptions.acceptingUnjudged in Java)");
+        return verdict.reason() == Reason.UNJUDGED
+                ? CodedExceptions.create(ReasonCode.TRIAL_UNJUDGED.of(verdict.why()), TrialFailed::new)
+                : new TrialFailed(verdict.why());
     }
 }

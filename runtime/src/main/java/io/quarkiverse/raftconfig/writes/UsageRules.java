@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.NoLeader;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
@@ -21,6 +20,9 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** The rules that depend on how applications use a name: the one on this node, and the others by their verdicts. May block. */
 record UsageRules(WriteValidator validator, Write write, WriteContext context, Verdicts verdicts) {
@@ -31,24 +33,23 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
                 && (!verdicts.areComplete() || UndoWrite.isUndoOrRollback(write, context));
         if (!isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
             refuse(write.kind() instanceof ImportWrite ? withoutSameValues() : write.changes(), name -> {
-                String unknown = verdicts.byBuild() == null ? null : whyUnknown(name);
+                CodedReason unknown = verdicts.byBuild() == null ? null : whyUnknown(name);
                 return unknown == null ? whyUnconfirmed(name) : unknown;
             });
         }
     }
 
     /** A setting that is stored already can be changed while its application is down, perhaps because of that value. */
-    private @Nullable String whyUnconfirmed(String name) {
+    private @Nullable CodedReason whyUnconfirmed(String name) {
         boolean isConfirmed = !validator.needsConfirmation(name) || write.origin() == Write.Origin.FOLLOWER
                 || context.visible().find(name) != null
                 || verdicts.findings(name).values().stream().anyMatch(it -> it.whyUnknown() == null && it.usage().isUsed());
         return isConfirmed ? null
-                : "is protected: no running instance has confirmed that quarkus.raft-config.open includes it. "
-                        + "Write it while the application runs, or add unknown=accept";
+                : ReasonCode.UNCONFIRMED_SETTING.of();
     }
 
     /** Null unless all builds agree: during a rolling update, only the new one knows a new name. */
-    private @Nullable String whyUnknown(String name) {
+    private @Nullable CodedReason whyUnknown(String name) {
         List<Build> builds = verdicts.withProfileOf(name);
         if (builds.isEmpty() || !validator.values().isOfAnotherApplication(name)) {
             return null;
@@ -56,16 +57,21 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
         SortedMap<Build, Finding> findings = verdicts.findings(name);
         List<String> reasons = builds.stream().flatMap(build -> Stream.ofNullable(findings.get(build)))
                 .flatMap(finding -> Stream.ofNullable(finding.whyUnknown())).toList();
-        return reasons.size() < builds.size() ? null
-                : rejectedBy(builds.get(0), reasons.get(0)) + (reasons.get(0).endsWith("?") ? "" : ".")
-                        + " To store it for a later release, "
-                        + (write.origin() == Write.Origin.FOLLOWER ? "send it to a member with" : "add") + " unknown=accept";
+        if (reasons.size() < builds.size()) {
+            return null;
+        }
+        Build first = builds.get(0);
+        return ReasonCode.UNKNOWN_NAME.of(PropertyName.printable(first.application()), reasons.get(0)).with("didYouMean",
+                Objects.requireNonNull(findings.get(first)).usage().didYouMean());
     }
 
     /** {@link WriteRule#USED_NAMES}. */
     void checkUsed() {
         if (write.importLimits().rejectsUnused()) {
-            refuse(withoutSameValues(), this::whyUnused);
+            refuse(withoutSameValues(), name -> {
+                String why = whyUnused(name);
+                return why == null ? null : ReasonCode.UNUSED_NAME.of(why);
+            });
         }
     }
 
@@ -77,7 +83,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
             return findings.isEmpty() || !findings.keySet().containsAll(verdicts.withProfileOf(name))
                     ? "can't be checked: the application " + ParsedName.of(name).profile()
                             + " does not run, or has not said which "
-                            + "names it uses. Import through a member while it runs, or without unused=reject"
+                            + "names it uses. Import through a member while it runs"
                     : rejectedBy(findings.firstKey(), Objects.requireNonNull(findings.values().iterator().next().whyUnused()));
         }
         String here = validator.values().whyUnused(name);
@@ -95,10 +101,10 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
         return "is rejected by the application " + PropertyName.printable(build.application()) + ": it " + reason;
     }
 
-    private static void refuse(Stream<Change> changes, Function<String, @Nullable String> problem) {
+    private static void refuse(Stream<Change> changes, Function<String, @Nullable CodedReason> problem) {
         WriteErrors.refuse(changes.filter(it -> it.value() != null).map(Change::name).map(InternalNames::propertyOf)
                 .flatMap(name -> Stream.ofNullable(problem.apply(name))
-                        .map(why -> new Violation(PropertyName.printable(name), why)))
+                        .map(why -> why.at(PropertyName.printable(name))))
                 .limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList());
     }
 
@@ -129,12 +135,11 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
         if (missing.isEmpty()) {
             return;
         }
-        String message = "Nothing was written, because these applications have not checked the values: "
-                + PropertyName.shortened(missing, application -> application)
-                + ". They are down, starting or too slow. Try again, or ";
-        throw write.origin() == Write.Origin.HTTP
-                ? RejectedWrite.unchecked(missing, message + "add unchecked=accept to store the values anyway")
-                : new NoLeader(message + "send the write to the HTTP API of a member, with unchecked=accept");
+        CodedReason reason = ReasonCode.UNCHECKED.of(PropertyName.shortened(missing, application -> application));
+        throw CodedExceptions.<RuntimeException> create(reason,
+                message -> write.origin() == Write.Origin.HTTP
+                        ? RejectedWrite.unchecked(missing, message)
+                        : new NoLeader(message));
     }
 
     /** {@link WriteRule#TRIABLE}. */
@@ -144,11 +149,12 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
         }
         List<Change> changes = write.transaction().changes();
         if (changes.stream().allMatch(it -> needsRestart(it.name()))) {
-            WriteErrors.refuse(changes.stream().map(it -> new Violation(PropertyName.printable(it.name()),
-                    "takes effect after a restart, so it can't be tried first. Write it without a trial")).toList());
+            WriteErrors.refuse(changes.stream()
+                    .map(it -> ReasonCode.TRIAL_NEEDS_RESTART.of().at(PropertyName.printable(it.name()))).toList());
         }
         if (!write.transaction().compares().isEmpty()) {
-            throw WriteErrors.refused("trial", "is not possible for a transaction with comparisons");
+            throw WriteErrors.refused("trial",
+                    ReasonCode.NOT_POSSIBLE.of("is not possible for a transaction with comparisons"));
         }
     }
 

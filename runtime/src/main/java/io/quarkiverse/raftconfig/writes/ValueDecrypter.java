@@ -7,17 +7,18 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** Decrypts the stored values that a write brings back, and collects those that this node can't decrypt. */
 final class ValueDecrypter {
     private static final int VIOLATIONS_MAX = 20;
 
     private final SecretEncryption encryption;
-    private final List<Violation> unreadable = new ArrayList<>();
+    private final List<CodedViolation> unreadable = new ArrayList<>();
 
     ValueDecrypter(SecretEncryption encryption) {
         this.encryption = encryption;
@@ -28,8 +29,9 @@ final class ValueDecrypter {
     String decrypt(Property stored) {
         Property clear = encryption.clear(stored);
         if (clear == null && unreadable.size() < VIOLATIONS_MAX) {
-            unreadable.add(new Violation(PropertyName.printable(InternalNames.propertyOf(stored.name())),
-                    encryption.whyUnreadable(stored.value())));
+            unreadable.add(ReasonCode.KEY_UNAVAILABLE.of(
+                    encryption.whyUnreadable(stored.value()))
+                    .at(PropertyName.printable(InternalNames.propertyOf(stored.name()))));
         }
         return clear == null ? null : clear.value();
     }

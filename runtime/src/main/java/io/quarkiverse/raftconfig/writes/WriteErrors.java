@@ -5,7 +5,6 @@ import java.util.List;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -14,6 +13,10 @@ import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** The exceptions of the Java API with which a write is rejected. */
 final class WriteErrors {
@@ -21,14 +24,14 @@ final class WriteErrors {
     }
 
     /** @throws Refused unless there are none */
-    static void refuse(List<Violation> violations) {
+    static void refuse(List<CodedViolation> violations) {
         if (!violations.isEmpty()) {
-            throw new Refused(violations);
+            throw CodedExceptions.refused(violations);
         }
     }
 
-    static Refused refused(String name, String message) {
-        return new Refused(List.of(new Violation(PropertyName.printable(name), message)));
+    static Refused refused(String name, CodedReason reason) {
+        return CodedExceptions.refused(List.of(reason.at(PropertyName.printable(name))));
     }
 
     /** For the compares that a plan or a proposal has added to a write. */
@@ -37,7 +40,7 @@ final class WriteErrors {
     }
 
     static Refused keyReused() {
-        return refused("Idempotency-Key", "was already used for another write: use a new key");
+        return refused("Idempotency-Key", ReasonCode.IDEMPOTENCY_KEY_REUSED.of());
     }
 
     /** Whether the state has rejected a command because one of its properties was not as expected. */

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LimitExceeded;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -26,6 +25,10 @@ import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** What the settings and the application on this node allow: names, values and sizes. No text has a value. */
 public record WriteValidator(WriteLimits limits, ApplicationChecks values, SecretEncryption encryption) {
@@ -34,10 +37,6 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
     public static final int IMPORT_VIOLATIONS_MAX = 1000;
     /** The most violations that are reported for earlier values. */
     private static final int VIOLATIONS_MAX = 20;
-    private static final String NOT_UNICODE = "must be Unicode text, but contains half of a surrogate pair";
-
-    private static final String NOT_LIVE = ". Only the settings that GET /schema lists can be stored. With "
-            + "quarkus.raft-config.live it has those of REST clients, pools, caches and Fault Tolerance";
 
     public NameRules names() {
         return encryption.names();
@@ -59,16 +58,18 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
     }
 
     /** Why an import can't contain {@code change}; null if it can. */
-    public @Nullable String problem(Change change) {
+    public @Nullable CodedReason problem(Change change) {
         Change meant = InternalNames.meant(change);
         try {
             checkSizes(meant);
         } catch (LimitExceeded e) {
-            return e.getMessage();
+            return CodedExceptions.reasonOf(e);
         }
-        List<Violation> violations = new ArrayList<>();
+        List<CodedViolation> violations = new ArrayList<>();
         addProblems(violations, meant, values::problems, names()::isSecret);
-        return violations.isEmpty() ? null : violations.stream().map(Violation::message).collect(Collectors.joining("; "));
+        return violations.isEmpty() ? null
+                : violations.get(0).reason()
+                        .withMessage(violations.stream().map(CodedViolation::message).collect(Collectors.joining("; ")));
     }
 
     /** {@link WriteRule#NAMES}. */
@@ -92,15 +93,15 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
         if (!flags.isEmpty()) {
             Set<String> removed = flags.stream().filter(it -> it.value() == null).map(Change::name).collect(Collectors.toSet());
             FlagChecks checks = new FlagChecks(this, context.visible().table(), removed::contains);
-            List<Violation> violations = new ArrayList<>();
+            List<CodedViolation> violations = new ArrayList<>();
             flags.forEach(it -> addIfAny(violations, it.name(), checks.problem(it)));
             WriteErrors.refuse(violations.subList(0, Math.min(violations.size(), IMPORT_VIOLATIONS_MAX)));
         }
     }
 
-    private void check(Write write, WriteContext context, BiFunction<String, String, List<String>> ofApplication,
+    private void check(Write write, WriteContext context, BiFunction<String, String, List<CodedReason>> ofApplication,
             int violationsMax) {
-        List<Violation> violations = new ArrayList<>();
+        List<CodedViolation> violations = new ArrayList<>();
         Predicate<String> isSecret = name -> context.visible().get(name).map(encryption::isSecret)
                 .orElseGet(() -> names().isSecret(name));
         for (Compare compare : write.transaction().compares()) {
@@ -111,7 +112,8 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
                 .filter(it -> !(write.kind() instanceof RestoreWrite) || !isIgnoredSetting(it.name()))
                 .forEach(it -> addProblems(violations, it, ofApplication, isSecret));
         String comment = write.transaction().comment();
-        addIfAny(violations, "comment", comment == null || PropertyValueRules.isUnicode(comment) ? null : NOT_UNICODE);
+        addIfAny(violations, "comment",
+                comment == null || PropertyValueRules.isUnicode(comment) ? null : ReasonCode.NOT_UNICODE.of());
         WriteErrors.refuse(violations);
     }
 
@@ -121,8 +123,8 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
     }
 
     /** The rules of the application are only checked for names and values that are valid otherwise. */
-    private void addProblems(List<Violation> violations, Change change,
-            BiFunction<String, String, List<String>> ofApplication, Predicate<String> isSecret) {
+    private void addProblems(List<CodedViolation> violations, Change change,
+            BiFunction<String, String, List<CodedReason>> ofApplication, Predicate<String> isSecret) {
         int before = violations.size();
         addIfAny(violations, change.name(), nameProblem(change));
         String value = change.value();
@@ -138,53 +140,48 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
     }
 
     /** Secret values are not compared: a caller could guess them by trying. */
-    private static @Nullable String expectationProblem(String name, Expectation expectation, Predicate<String> isSecret) {
+    private static @Nullable CodedReason expectationProblem(String name, Expectation expectation, Predicate<String> isSecret) {
         if (!(expectation instanceof Expectation.WithValue with)) {
             return null;
         } else if (isSecret.test(name)) {
-            return "is secret, so its value can't be compared. Compare its revision or its version";
+            return ReasonCode.SECRET_COMPARED.of();
         }
-        return PropertyValueRules.isUnicode(with.value()) ? null : NOT_UNICODE;
+        return PropertyValueRules.isUnicode(with.value()) ? null : ReasonCode.NOT_UNICODE.of();
     }
 
     /** Protected properties may be removed: they may have been written when they were not protected. */
-    private @Nullable String nameProblem(Change change) {
-        String problem = PropertyName.problem(change.name());
+    private @Nullable CodedReason nameProblem(Change change) {
+        CodedReason problem = PropertyName.problem(change.name());
         if (problem == null && change.value() != null && names().isProtected(change.name())) {
             String logLevel = LogLevelNames.withQuotes(change.name());
             if (logLevel != null) {
-                return "needs quotes around the category: " + PropertyName.printable(logLevel);
+                return ReasonCode.NAME_NEEDS_QUOTES.of(PropertyName.printable(logLevel));
             }
             if (values.isOfAnotherApplication(change.name()) && names().isStorableForOthers(change.name())
                     && (values.storesSettingsOfOthers() || StorableSettings.haveFormOf(change.name()))) {
                 return values.storesSettingsOfOthers() ? null
-                        : "is protected. To store the settings of REST clients, pools and caches for other applications, set "
-                                + "quarkus.raft-config.followers.settings=true on all nodes with the HTTP API, and on all members";
+                        : ReasonCode.PROTECTED_FOR_OTHERS.of();
             }
             String setting = names().referringSetting(change.name());
             if (setting != null) {
-                return "is protected: a replicated value must not change the security of the application, and the setting "
-                        + PropertyName.printable(setting)
-                        + " refers to it. quarkus.raft-config.names.protected can permit it: !"
-                        + PropertyName.printable(change.name());
+                return ReasonCode.PROTECTED_BY_REFERENCE.of(PropertyName.printable(setting),
+                        PropertyName.printable(change.name()));
             }
-            String ofApplication = values.isOfAnotherApplication(change.name()) ? null : values.whyProtected(change.name());
+            CodedReason ofApplication = values.isOfAnotherApplication(change.name()) ? null
+                    : values.whyProtected(change.name());
             if (ofApplication != null) {
                 return ofApplication;
+            } else if (needsConfirmation(change.name()) && names().isStorableForOthers(change.name())) {
+                return ReasonCode.PROTECTED_UNLESS_OPENED.of();
             }
-            return "is protected: a replicated value must not change the platform or the security of the application. "
-                    + "quarkus.raft-config.names.protected lists the protected names, and can permit single ones"
-                    + (StorableSettings.couldInclude(change.name()) ? NOT_LIVE : "")
-                    + (needsConfirmation(change.name()) && names().isStorableForOthers(change.name())
-                            ? ". If its application opens it, set quarkus.raft-config.followers.settings=true on all members"
-                            : "");
+            return StorableSettings.couldInclude(change.name()) ? ReasonCode.PROTECTED_SETTING.of() : ReasonCode.PROTECTED.of();
         }
         return problem;
     }
 
-    private static void addIfAny(List<Violation> violations, String name, @Nullable String problem) {
+    private static void addIfAny(List<CodedViolation> violations, String name, @Nullable CodedReason problem) {
         if (problem != null) {
-            violations.add(new Violation(PropertyName.printable(name), problem));
+            violations.add(problem.at(PropertyName.printable(name)));
         }
     }
 
@@ -240,15 +237,18 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
         }
         long valueBytes = change.value() == null ? 0 : bytes(change.value());
         if (valueBytes > limits.valueBytes()) {
-            throw tooLarge("the value of " + PropertyName.printable(change.name()) + " has " + valueBytes + " bytes",
-                    limits.valueBytes(), "limits.value-size");
+            throw tooLarge(ReasonCode.VALUE_TOO_LARGE.of(PropertyName.printable(change.name()), valueBytes, limits.valueBytes(),
+                    "quarkus.raft-config.limits.value-size"));
         }
         return nameBytes + valueBytes + (change.expectation() instanceof Expectation.WithValue with ? bytes(with.value()) : 0);
     }
 
     private static LimitExceeded tooLarge(String what, long allowed, String setting) {
-        return new LimitExceeded(LimitExceeded.Kind.TOO_LARGE,
-                what + "; at most " + allowed + " are allowed (quarkus.raft-config." + setting + ")");
+        return tooLarge(ReasonCode.LIMIT_EXCEEDED.of(what, allowed, "quarkus.raft-config." + setting));
+    }
+
+    private static LimitExceeded tooLarge(CodedReason reason) {
+        return CodedExceptions.create(reason, message -> new LimitExceeded(LimitExceeded.Kind.TOO_LARGE, message));
     }
 
     private static long bytes(String text) {

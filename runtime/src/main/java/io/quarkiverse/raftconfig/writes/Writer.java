@@ -6,10 +6,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 import io.quarkiverse.raftconfig.RaftConfigException;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 import io.smallrye.mutiny.Uni;
 
@@ -108,12 +108,12 @@ public final class Writer {
     }
 
     /** What {@link WriteRule#NEXT_START} would find in {@code changes}, by the state of this node. May block. */
-    public List<Violation> problemsOfNextStart(List<Change> changes) {
+    public List<CodedViolation> problemsOfNextStart(List<Change> changes) {
         return new NextStartRule(validator.values()).problems(changes, false, reader.local().decrypted());
     }
 
     /** As {@link OtherApplicationsCheck#problems}, by the state of this node. */
-    public Uni<List<Violation>> problemsOfOtherApplications(Write write) {
+    public Uni<List<CodedViolation>> problemsOfOtherApplications(Write write) {
         return applications.problems(write, reader.local());
     }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
@@ -39,6 +39,10 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
@@ -87,8 +91,9 @@ class OtherApplicationsTest {
 
         // when the member gets a value that "orders" can't use, then it rejects it, and a dry run too
         for (boolean isDryRun : List.of(false, true)) {
-            assertThat(rejection(member, "limit", "many", isDryRun)).isEqualTo(new Violation("limit",
-                    "can't be used by the application orders: it must be a number: OrdersConfig declares int"));
+            assertThat(rejection(member, "limit", "many", isDryRun)).isEqualTo(new CodedReason("wrong-type",
+                    Map.of("application", "orders", "allowed", "a number", "declaredBy", "OrdersConfig", "type", "int"),
+                    "can't be used by the application orders: it must be a number: OrdersConfig declares int").at("limit"));
         }
 
         // and the other values are written; nobody is asked about secrets, and "shop" checks its own writes itself
@@ -170,7 +175,7 @@ class OtherApplicationsTest {
     void anApplicationCanNotRejectEverything() {
         // given an application that rejects all values
         runs(follow(memberPort, Map.of("follow-token", SharedFollowerToken.of(SECRET).text())), "orders",
-                values -> CompletableFuture.completedFuture(List.of(new Violation("limit", "no"))));
+                values -> CompletableFuture.completedFuture(List.of(ReasonCode.INVALID_VALUE.of("no").at("limit"))));
         awaitFollowers("orders");
 
         // when it has rejected ten writes, then the next one is done
@@ -191,9 +196,10 @@ class OtherApplicationsTest {
 
         // then its writes are rejected without details of "shop"
         for (boolean isDryRun : List.of(false, true)) {
-            assertThat(rejection(follower, "orders.limit", "many", isDryRun).message()).isEqualTo(
-                    "is rejected: orders.limit can't be used by the application orders; "
-                            + "orders.limit can't be used by the application shop");
+            assertThat(rejections(follower, "orders.limit", "many", isDryRun)).containsExactlyElementsOf(
+                    Stream.of("orders", "shop").map(application -> new CodedReason("rejected-by-application",
+                            Map.of("application", application, "forwarded", "true", "property", "orders.limit"),
+                            "is rejected: orders.limit can't be used by the application " + application).at("write")).toList());
         }
         write(follower, "orders.limit", "5", false);
 
@@ -219,6 +225,23 @@ class OtherApplicationsTest {
     }
 
     @Test
+    void aRejectionWithoutACodeKeepsItsText() {
+        // given an application that answers as earlier versions do
+        EmbeddedNode follower = follow(memberPort, Map.of("follow-token", SharedFollowerToken.of(SECRET).text()));
+        runs(follower, "orders",
+                values -> CompletableFuture.completedFuture(List.of(ReasonCode.UNSPECIFIED.of("is odd").at("limit"))));
+        awaitFollowers("orders");
+
+        // then its rejection has the general code, and so has one for which the member sends only a text
+        assertThat(rejection(member, "limit", "5", false).reason()).isEqualTo(new CodedReason("unspecified",
+                Map.of("application", "orders"), "can't be used by the application orders: it is odd"));
+        assertThat(rejection(follower, "limit", "5", false).reason()).satisfies(reason -> {
+            assertThat(reason.code()).isEqualTo("rejected-by-member");
+            assertThat(reason.message()).startsWith("is rejected: followers may not write limit");
+        });
+    }
+
+    @Test
     void aListThatIgnoresTheProfileOfAGlobIsReported() {
         try (Logged log = Logged.forOperators()) {
             follow(memberPort, Map.of("peer.secret", SECRET, "names.approval", "fee,%orders.*", "names.trial", "fee",
@@ -231,10 +254,10 @@ class OtherApplicationsTest {
     }
 
     /** Accepts numbers only. */
-    private static CompletionStage<List<Violation>> numbers(Transaction values) {
+    private static CompletionStage<List<CodedViolation>> numbers(Transaction values) {
         return CompletableFuture.completedFuture(values.changes().stream()
                 .filter(it -> !String.valueOf(it.value()).matches("[0-9]+"))
-                .map(it -> new Violation(it.name(), "must be a number: OrdersConfig declares int")).toList());
+                .map(it -> ReasonCode.WRONG_TYPE.of("a number", "OrdersConfig", "int").at(it.name())).toList());
     }
 
     private void awaitFollowers(String... applications) {
@@ -243,7 +266,7 @@ class OtherApplicationsTest {
                         .containsExactly(applications));
     }
 
-    private void runs(EmbeddedNode node, String name, Function<Transaction, CompletionStage<List<Violation>>> problems) {
+    private void runs(EmbeddedNode node, String name, Function<Transaction, CompletionStage<List<CodedViolation>>> problems) {
         node.node().runs(new CheckingValues() {
             @Override
             public Build build() {
@@ -251,15 +274,19 @@ class OtherApplicationsTest {
             }
 
             @Override
-            public CompletionStage<List<Violation>> problems(Transaction values) {
+            public CompletionStage<List<CodedViolation>> problems(Transaction values) {
                 values.changes().forEach(it -> asked.add(name + " " + it.name()));
                 return problems.apply(values);
             }
         });
     }
 
-    private Violation rejection(EmbeddedNode through, String name, String value, boolean isDryRun) {
-        return catchThrowableOfType(Refused.class, () -> write(through, name, value, isDryRun)).violations().get(0);
+    private CodedViolation rejection(EmbeddedNode through, String name, String value, boolean isDryRun) {
+        return rejections(through, name, value, isDryRun).get(0);
+    }
+
+    private List<CodedViolation> rejections(EmbeddedNode through, String name, String value, boolean isDryRun) {
+        return CodedExceptions.violationsOf(catchThrowableOfType(Refused.class, () -> write(through, name, value, isDryRun)));
     }
 
     private void write(EmbeddedNode through, String name, String value, boolean isDryRun) {

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
@@ -35,6 +34,7 @@ import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
 
@@ -158,7 +158,7 @@ class TrialsOfFollowersTest {
         }
 
         @Override
-        public CompletionStage<List<Violation>> problems(Transaction values) {
+        public CompletionStage<List<CodedViolation>> problems(Transaction values) {
             return CompletableFuture.completedFuture(List.of());
         }
 

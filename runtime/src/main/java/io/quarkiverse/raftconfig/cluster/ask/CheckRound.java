@@ -17,7 +17,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
@@ -26,6 +25,10 @@ import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ContextArguments;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** The questions about one write: which builds get which of its names, and what their replies mean. Immutable. */
 final class CheckRound {
@@ -122,7 +125,7 @@ final class CheckRound {
      * @param mayReject whether one of these applications may reject a write of names that it does not own
      */
     Verdicts result(Function<Build, FeedResponse> responses, Predicate<Collection<String>> mayReject) {
-        Set<Violation> violations = new LinkedHashSet<>();
+        Set<CodedViolation> violations = new LinkedHashSet<>();
         SortedSet<String> rejecting = new TreeSet<>();
         SortedSet<String> unchecked = new TreeSet<>();
         SortedSet<String> partlyChecked = new TreeSet<>();
@@ -152,13 +155,16 @@ final class CheckRound {
         return new Verdicts(List.copyOf(violations), List.copyOf(unchecked), List.copyOf(partlyChecked), verdicts);
     }
 
-    private Violation violation(Build build, FeedResponse.Problem problem) {
+    private CodedViolation violation(Build build, CodedViolation problem) {
         boolean hasOtherBuilds = builds.stream()
                 .anyMatch(it -> it.application().equals(build.application()) && !it.equals(build));
-        String reason = problem.reason().substring(0, Math.min(problem.reason().length(), REASON_LENGTH_MAX));
-        return new Violation(PropertyName.printable(problem.name()),
-                "can't be used by the application " + PropertyName.printable(build.application())
-                        + (hasOtherBuilds ? " (build " + PropertyName.printable(build.id()) + ")" : "")
-                        + (isForFollower ? "" : ": it " + reason));
+        String application = PropertyName.printable(build.application());
+        String id = hasOtherBuilds ? PropertyName.printable(build.id()) : null;
+        CodedReason rejection = ReasonCode.REJECTED_BY_APPLICATION
+                .of("the application " + application + (id == null ? "" : " (build " + id + ")"));
+        String why = problem.message().substring(0, Math.min(problem.message().length(), REASON_LENGTH_MAX));
+        CodedReason shown = isForFollower ? rejection : problem.reason().withMessage(rejection.message() + ": it " + why);
+        return shown.with(ContextArguments.APPLICATION, application).with(ContextArguments.BUILD, id)
+                .at(PropertyName.printable(problem.name()));
     }
 }

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.cluster.follow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationCodec;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Description;
+import io.quarkiverse.raftconfig.cluster.ask.model.ReasonCodec;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
@@ -22,6 +24,8 @@ import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
 import io.quarkiverse.raftconfig.raft.codec.FieldCodec;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 import io.quarkiverse.raftconfig.raft.codec.Variants;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** Encodes and decodes a {@link FeedFrame}. A frame type of a later version is decoded as null. */
 public final class FeedFrameCodec {
@@ -31,6 +35,8 @@ public final class FeedFrameCodec {
     private static final int EXTENDED_AGAIN = 3;
     /** Of an answer with the deployed values of an application. */
     private static final int WITH_DEPLOYED = 4;
+    /** Of an answer with the codes of its problems, and the types of its declarations as data. */
+    private static final int WITH_CODES = 5;
     /** A node of an earlier version announces so many builds besides its own, and leaves out the others without a sign. */
     private static final int FORMER_BUILDS_MAX = 31;
     private static final long TIMEOUT_MILLIS_MAX = 86_400_000;
@@ -79,8 +85,7 @@ public final class FeedFrameCodec {
             .add(3, FeedResponse.Awaited.class, FeedFrameCodec::write,
                     (in, version) -> new FeedResponse.Awaited(in.natural(), in.natural(), in.natural(),
                             version < EXTENDED ? List.of() : in.all(20, ApplicationCodec::stuckPlace)))
-            .add(4, FeedResponse.Failed.class, (out, it) -> out.u8(KINDS.indexOf(it.kind()) + 1).string(it.reason()),
-                    in -> new FeedResponse.Failed(kind(in.u8()), in.string()))
+            .add(4, FeedResponse.Failed.class, FeedFrameCodec::write, FeedFrameCodec::failed)
             .add(5, FeedResponse.Checked.class, FeedFrameCodec::write, FeedFrameCodec::checked);
 
     private static final Variants<FeedFrame, Integer> FRAMES = new Variants<FeedFrame, Integer>()
@@ -202,6 +207,10 @@ public final class FeedFrameCodec {
             return version(read.verdicts());
         } else if (response instanceof FeedResponse.Awaited awaited) {
             return awaited.stuck().isEmpty() ? 1 : EXTENDED;
+        } else if (response instanceof FeedResponse.Failed failed) {
+            return failed.violations().isEmpty() ? 1 : EXTENDED;
+        } else if (response instanceof FeedResponse.Checked checked && hasCodes(checked)) {
+            return WITH_CODES;
         } else if (response instanceof FeedResponse.Checked checked && deployedIn(checked) != null) {
             return WITH_DEPLOYED;
         } else if (response instanceof FeedResponse.Checked checked && !checked.verdict().remaining().isEmpty()) {
@@ -233,7 +242,7 @@ public final class FeedFrameCodec {
     }
 
     private static void write(ByteWriter out, FeedResponse.Checked checked) {
-        out.all(checked.problems(), (to, problem) -> to.string(problem.name()).string(problem.reason()));
+        out.all(checked.problems(), ReasonCodec::writeText);
         int version = version(checked);
         if (version >= EXTENDED) {
             out.field(checked.verdict(), ApplicationCodec::write).optional(checked.description(), ApplicationCodec::write);
@@ -241,10 +250,22 @@ public final class FeedFrameCodec {
         if (version >= EXTENDED_AGAIN) {
             ApplicationCodec.writeRemaining(out, checked.verdict());
         }
-        List<Description.Deployed> deployed = deployedIn(checked);
-        if (deployed != null) {
-            out.all(deployed, ApplicationCodec::write);
+        Description description = checked.description();
+        if (version >= WITH_DEPLOYED && description != null) {
+            out.all(Objects.requireNonNullElse(description.deployed(), List.of()), ApplicationCodec::write);
         }
+        if (version >= WITH_CODES) {
+            checked.problems().forEach(it -> ReasonCodec.writeCode(out, it));
+            if (description != null) {
+                ApplicationCodec.writeValueTypes(out.flag(description.deployed() != null), description);
+            }
+        }
+    }
+
+    private static boolean hasCodes(FeedResponse.Checked checked) {
+        Description description = checked.description();
+        return checked.problems().stream().anyMatch(it -> !it.reason().is(ReasonCode.UNSPECIFIED))
+                || (description != null && description.declarations().stream().anyMatch(it -> !it.valueType().isEmpty()));
     }
 
     private static @Nullable List<Description.Deployed> deployedIn(FeedResponse.Checked checked) {
@@ -252,16 +273,38 @@ public final class FeedFrameCodec {
     }
 
     private static FeedResponse.Checked checked(ByteReader in, int version) {
-        List<FeedResponse.Problem> problems = in.all(8, from -> new FeedResponse.Problem(from.string(), from.string()));
+        List<CodedViolation> problems = new ArrayList<>(in.all(8, ReasonCodec::readText));
         if (version < EXTENDED) {
             return new FeedResponse.Checked(problems);
         }
         Verdict verdict = ApplicationCodec.verdict(in);
         Description description = in.optional(ApplicationCodec::description);
-        return new FeedResponse.Checked(problems,
-                version < EXTENDED_AGAIN ? verdict : ApplicationCodec.withRemaining(in, verdict),
-                version < WITH_DEPLOYED || description == null ? description
-                        : description.with(in.all(13, ApplicationCodec::deployed)));
+        if (version >= EXTENDED_AGAIN) {
+            verdict = ApplicationCodec.withRemaining(in, verdict);
+        }
+        if (version >= WITH_DEPLOYED && description != null) {
+            description = description.with(in.all(13, ApplicationCodec::deployed));
+        }
+        if (version >= WITH_CODES) {
+            problems.replaceAll(it -> ReasonCodec.readCode(in, it));
+            if (description != null) {
+                boolean hasDeployed = in.flag();
+                description = ApplicationCodec.withValueTypes(in, hasDeployed ? description : description.with(null));
+            }
+        }
+        return new FeedResponse.Checked(problems, verdict, description);
+    }
+
+    private static void write(ByteWriter out, FeedResponse.Failed failed) {
+        out.u8(KINDS.indexOf(failed.kind()) + 1).string(failed.reason());
+        if (!failed.violations().isEmpty()) {
+            out.all(failed.violations(), (to, it) -> to.field(it, ReasonCodec::writeText).field(it, ReasonCodec::writeCode));
+        }
+    }
+
+    private static FeedResponse.Failed failed(ByteReader in, int version) {
+        return new FeedResponse.Failed(kind(in.u8()), in.string(),
+                version < EXTENDED ? List.of() : in.all(16, from -> ReasonCodec.readCode(from, ReasonCodec.readText(from))));
     }
 
     private static void write(ByteWriter out, FeedResponse.Awaited awaited) {

@@ -10,6 +10,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.StuckPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
 import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
 import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /** The response to a {@link FeedRequest}. */
 public sealed interface FeedResponse {
@@ -44,21 +45,14 @@ public sealed interface FeedResponse {
      * @param problems why it rejects the write; empty if it does not
      * @param description null unless it was asked for its schema
      */
-    record Checked(List<Problem> problems, Verdict verdict, @Nullable Description description) implements FeedResponse {
+    record Checked(List<CodedViolation> problems, Verdict verdict, @Nullable Description description) implements FeedResponse {
         public Checked {
             problems = List.copyOf(problems);
         }
 
-        public Checked(List<Problem> problems) {
+        public Checked(List<CodedViolation> problems) {
             this(problems, Verdict.NONE, null);
         }
-    }
-
-    /**
-     * @param name of the property
-     * @param reason what is wrong, and what is allowed; contains no value of a property
-     */
-    record Problem(String name, String reason) {
     }
 
     /**
@@ -95,8 +89,18 @@ public sealed interface FeedResponse {
         }
     }
 
-    /** @param reason for the caller; contains no value of a property */
-    record Failed(FailureCause kind, String reason) implements FeedResponse {
+    /**
+     * @param reason for the caller; contains no value of a property
+     * @param violations the same with codes, as in {@code CodedExceptions.violationsOf}; empty if the sender has none
+     */
+    record Failed(FailureCause kind, String reason, List<CodedViolation> violations) implements FeedResponse {
+        public Failed {
+            violations = List.copyOf(violations);
+        }
+
+        public Failed(FailureCause kind, String reason) {
+            this(kind, reason, List.of());
+        }
     }
 
     /** What is known of a failed request. */

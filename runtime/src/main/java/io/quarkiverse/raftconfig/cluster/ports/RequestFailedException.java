@@ -1,16 +1,30 @@
 package io.quarkiverse.raftconfig.cluster.ports;
 
+import java.util.List;
 import java.util.concurrent.CompletionException;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+
 /** A request that was not done, or of which nobody knows whether it was. */
 public final class RequestFailedException extends RuntimeException {
     private final RequestFailure kind;
+    private final transient List<CodedViolation> violations;
 
     public RequestFailedException(RequestFailure kind, String reason) {
+        this(kind, reason, List.of());
+    }
+
+    /** @param violations why a member has rejected the write of a follower; empty if the reason has no code */
+    public RequestFailedException(RequestFailure kind, String reason, List<CodedViolation> violations) {
         super(reason);
         this.kind = kind;
+        this.violations = List.copyOf(violations);
+    }
+
+    public List<CodedViolation> violations() {
+        return violations;
     }
 
     public RequestFailure kind() {

@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
  * Recognizes the settings for log levels, and checks their values. Unlike other settings of Quarkus they can always be
@@ -64,7 +66,7 @@ public final class LogLevelNames {
     }
 
     /** What is wrong with {@code value} for {@code name}; null if nothing is, or if the property sets no level. */
-    public static @Nullable String problem(String name, String value) {
-        return !isSetBy(name) || isValue(value) ? null : "must be a log level: " + String.join(", ", VALUES);
+    public static @Nullable CodedReason problem(String name, String value) {
+        return !isSetBy(name) || isValue(value) ? null : ReasonCode.INVALID_LOG_LEVEL.of(String.join(", ", VALUES));
     }
 }

@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+
 /**
  * Which property names are valid, and how messages show them. {@link ParsedName} has the parts of a name.
  *
@@ -68,11 +71,11 @@ public final class PropertyName {
     }
 
     /** What is wrong with {@code name}, and what is allowed; null if it is valid. The text does not contain the name. */
-    public static @Nullable String problem(String name) {
+    public static @Nullable CodedReason problem(String name) {
         if (name.isEmpty()) {
-            return "must not be empty";
+            return ReasonCode.NAME_EMPTY.of();
         } else if (name.length() > BYTES_MAX || name.getBytes(StandardCharsets.UTF_8).length > BYTES_MAX) {
-            return "must have at most " + BYTES_MAX + " bytes";
+            return ReasonCode.NAME_TOO_LONG.of(BYTES_MAX);
         }
         Matcher matcher = Grammar.NAME.matcher(name);
         if (matcher.matches()) {
@@ -87,9 +90,7 @@ public final class PropertyName {
             }
         }
         int position = Math.min(valid, name.stripTrailing().length()) + 1;
-        return "must consist of segments of [A-Za-z0-9_/:@$+-] or \"quoted\" segments, separated by dots. A segment may have "
-                + "an index such as [0], and the name may begin with %profile. The character at position " + position
-                + " is not allowed";
+        return ReasonCode.NAME_SYNTAX.of(position);
     }
 
     /** A name from a request in a form that can be logged: without control characters, and not too long. */

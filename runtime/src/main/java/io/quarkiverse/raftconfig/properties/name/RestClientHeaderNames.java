@@ -4,6 +4,9 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+
 /**
  * Recognizes the properties that REST clients send as HTTP headers, and checks their values. Only the name counts, so members
  * also recognize those of the applications that follow them.
@@ -28,16 +31,17 @@ public final class RestClientHeaderNames {
     }
 
     /** Why no request could have this header; null if one could, or if the property is no header. */
-    public static @Nullable String problem(String name, String value) {
+    public static @Nullable CodedReason problem(String name, String value) {
         String header = name.contains("headers.") ? headerOf(ParsedName.of(name).bare()) : null;
         if (header == null) {
             return null;
         } else if (!header.chars().allMatch(c -> Character.isLetterOrDigit(c) || IN_NAMES.indexOf(c) >= 0)) {
-            return "must end with the name of an HTTP header: letters, digits and " + IN_NAMES;
+            return ReasonCode.INVALID_VALUE.of("must end with the name of an HTTP header: letters, digits and " + IN_NAMES);
         }
         return value.chars().anyMatch(c -> Character.isISOControl(c) && c != '\t') || value.startsWith(" ")
                 || value.startsWith("\t")
-                        ? "is sent as an HTTP header, so it must be one line that does not begin with a space"
+                        ? ReasonCode.INVALID_VALUE
+                                .of("is sent as an HTTP header, so it must be one line that does not begin with a space")
                         : null;
     }
 

@@ -4,6 +4,9 @@ import java.nio.charset.StandardCharsets;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+
 /** The rules for property values: any text without an expression. */
 public final class PropertyValueRules {
     private PropertyValueRules() {
@@ -14,13 +17,13 @@ public final class PropertyValueRules {
      * <p>
      * With an expression, anyone who can write a property could read all others, including the application's passwords.
      */
-    public static @Nullable String problem(String value) {
+    public static @Nullable CodedReason problem(String value) {
         if (EncryptedValue.isEncrypted(value)) {
-            return "must not be encrypted by the client. Send the value in clear text";
+            return ReasonCode.VALUE_ENCRYPTED.of();
         } else if (value.contains("${")) {
-            return "must not hold an expression: write the text that ${...} stands for";
+            return ReasonCode.VALUE_HAS_EXPRESSION.of();
         }
-        return isUnicode(value) ? null : "must be Unicode text, but contains half of a surrogate pair";
+        return isUnicode(value) ? null : ReasonCode.NOT_UNICODE.of();
     }
 
     /** Whether {@code text} can be put into UTF-8 and comes out the same. */

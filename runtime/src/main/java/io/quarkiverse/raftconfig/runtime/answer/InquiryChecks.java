@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Description;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
 import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
@@ -20,6 +19,9 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
@@ -40,22 +42,20 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, UsageReporter u
             + "quarkus.raft-config.live. Neither names.protected nor a security setting may have the name";
     private static final String NOT_OPENED = "is not an opened setting there. Check the name, or add its prefix to "
             + "quarkus.raft-config.open and build the application again";
-    private static final String NOT_SECRET = "is a Secret there, but the members would store and show it in clear text. Write it "
-            + "with secret=true, or add the name to quarkus.raft-config.names.secret on all nodes";
 
     /** By types and constraints. The placeholder of a secret may have a problem too. */
-    List<Violation> problemsOfValues(DecryptedState state) {
-        List<Violation> problems = new ArrayList<>();
+    List<CodedViolation> problemsOfValues(DecryptedState state) {
+        List<CodedViolation> problems = new ArrayList<>();
         for (List<Change> branch : List.of(inquiry.changes(), inquiry.otherwise())) {
             List<Change> changes = visible(branch);
             HypotheticalState after = state.after(changes);
             for (Change change : changes) {
                 String name = change.name();
                 if (change.value() != null && !isOverridden(name, after, state)) {
-                    checks.problemsWhereDeclared(name, change.value()).forEach(it -> problems.add(new Violation(name, it)));
+                    checks.problemsWhereDeclared(name, change.value()).forEach(it -> problems.add(it.at(name)));
                 }
                 if (change.value() != null && wouldBeRevealed(name)) {
-                    problems.add(new Violation(name, NOT_SECRET));
+                    problems.add(ReasonCode.MUST_BE_SECRET.of().at(name));
                 }
             }
         }
@@ -76,7 +76,7 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, UsageReporter u
     }
 
     /** Whether the placeholder of a secret may be the cause. The real value may be fine. */
-    boolean isOfPlaceholder(Violation problem) {
+    boolean isOfPlaceholder(CodedViolation problem) {
         return Stream.concat(inquiry.changes().stream(), inquiry.otherwise().stream())
                 .filter(it -> it.value() != null && isActive(it.name()) && inquiry.secrets().contains(it.name()))
                 .filter(it -> !(Inquiry.NO_FLAG.equals(it.value()) && usageReporter.schema().isFlag(it.name())))
@@ -91,7 +91,7 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, UsageReporter u
     }
 
     /** @param ofPlaceholders the problems of placeholders. With these, a whole mapping would fail, so they are left out */
-    public List<Violation> problemsOfNextStart(DecryptedState state, List<Violation> ofPlaceholders) {
+    public List<CodedViolation> problemsOfNextStart(DecryptedState state, List<CodedViolation> ofPlaceholders) {
         List<Change> changes = inquiry.changes().stream()
                 .filter(change -> ofPlaceholders.stream().noneMatch(problem -> problem.name().equals(change.name()))).toList();
         return new NextStartRule(checks).problems(changes, inquiry.isTemporary(), state);
@@ -136,9 +136,10 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, UsageReporter u
 
     private Finding finding(String name, HypotheticalState stored, List<RejectedValues> rejections) {
         if (usageReporter.names().isProtected(name)) {
-            String why = Objects.requireNonNullElse(checks.whyProtected(name),
-                    usageReporter.names().needsOpening(name) && !usageReporter.schema().isOpened(name) ? NOT_OPENED
-                            : PROTECTED);
+            CodedReason specific = checks.whyProtected(name);
+            String general = usageReporter.names().needsOpening(name) && !usageReporter.schema().isOpened(name) ? NOT_OPENED
+                    : PROTECTED;
+            String why = specific == null ? general : specific.message();
             return new Finding(Usage.UNUSED, false, hasName ? why : null, why, false, List.of());
         }
         Property property = stored.find(name);
@@ -155,7 +156,9 @@ public record InquiryChecks(Inquiry inquiry, LocalChecks checks, UsageReporter u
         List<FailedPlace> rejectedBy = !isRead ? List.of()
                 : rejections.stream().flatMap(it -> Stream.ofNullable(it.among(List.of(name))))
                         .map(it -> new FailedPlace(it.place(), it.reason())).toList();
-        String whyUnknown = hasName ? checks.values().problemsOfName(name).stream().findFirst().orElse(null) : null;
+        String whyUnknown = hasName
+                ? checks.values().problemsOfName(name).stream().map(CodedReason::message).findFirst().orElse(null)
+                : null;
         return new Finding(usage, checks.needsRestart(name), whyUnknown, checks.whyUnused(name),
                 isRead && rejectedBy.isEmpty() && (usage.isUsed() || usage.ignoredBy().isEmpty()), rejectedBy);
     }

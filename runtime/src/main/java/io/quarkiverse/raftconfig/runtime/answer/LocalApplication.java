@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.Application;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
@@ -30,6 +29,7 @@ import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 
@@ -127,7 +127,7 @@ public final class LocalApplication implements Application {
         } else if (checks.inquiry().topic() == Inquiry.Topic.USAGE) {
             return CompletableFuture.completedFuture(accepted(new Verdict(isRecent, checks.findingsNow(parts.rejections()))));
         }
-        List<Violation> problems = checks.problemsOfValues(encryption.decrypted(node.state()));
+        List<CodedViolation> problems = checks.problemsOfValues(encryption.decrypted(node.state()));
         if (!problems.stream().allMatch(checks::isOfPlaceholder)) {
             return CompletableFuture.completedFuture(rejected(problems, checks));
         }
@@ -140,7 +140,7 @@ public final class LocalApplication implements Application {
         }
         return node.readLinearizable(timeoutMillis).thenApplyAsync(read -> {
             DecryptedState state = encryption.decrypted(read);
-            List<Violation> ofStart = checks.problemsOfNextStart(state, problems);
+            List<CodedViolation> ofStart = checks.problemsOfNextStart(state, problems);
             if (ofStart.isEmpty()) {
                 return accepted(verdict);
             }
@@ -158,9 +158,9 @@ public final class LocalApplication implements Application {
         return new FeedResponse.Checked(List.of(), verdict, null);
     }
 
-    private static FeedResponse.Checked rejected(List<Violation> problems, InquiryChecks checks) {
+    private static FeedResponse.Checked rejected(List<CodedViolation> problems, InquiryChecks checks) {
         return new FeedResponse.Checked(problems.stream().filter(it -> !checks.isOfPlaceholder(it))
-                .map(it -> new FeedResponse.Problem(it.name(), it.message())).toList());
+                .toList());
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -15,6 +14,9 @@ import io.quarkiverse.raftconfig.properties.name.StorableSettings;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.runtime.schema.NextStart;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
@@ -42,39 +44,38 @@ public record LocalChecks(Schema schema, PropertyUsageAnalyzer usageAnalyzer, De
     }
 
     @Override
-    public List<String> problems(String name, String value) {
+    public List<CodedReason> problems(String name, String value) {
         return isOfAnotherApplication(name) ? List.of() : values.problems(name, value);
     }
 
     @Override
-    public List<String> problemsWhereDeclared(String name, String value) {
+    public List<CodedReason> problemsWhereDeclared(String name, String value) {
         // The store has accepted it before, perhaps for an application that is down now.
         return possibleApplication(name) != null ? List.of() : values.problemsWhereDeclared(name, value);
     }
 
     @Override
-    public @Nullable String problemOfFlag(String value) {
+    public @Nullable CodedReason problemOfFlag(String value) {
         return values.problemOfFlag(value);
     }
 
     @Override
-    public @Nullable String whyProtected(String name) {
+    public @Nullable CodedReason whyProtected(String name) {
         if (!SecuritySettings.mayBeOpened(name)) {
             return null;
         } else if (schema.isFixed(name)) {
-            return "is fixed by the build. Change it in application.properties, and build the application again";
+            return ReasonCode.FIXED_BY_BUILD.of();
         } else if (schema.isOpened(name)) {
-            return usageAnalyzer.canBeStored(name) ? "can only be stored for one application. Add the parameter application"
-                    : null;
+            return usageAnalyzer.canBeStored(name) ? ReasonCode.NEEDS_APPLICATION.of() : null;
         } else if (!schema.declarationsOf(name).isEmpty()) {
             return null;
         }
         String nearest = usageAnalyzer.nearest(name);
         if (nearest != null) {
-            return "is protected, because the schema does not have it. Did you mean " + nearest + "?";
+            return ReasonCode.MISSPELLED_SETTING.of(nearest);
         }
         return schema.declaresSettings() && StorableSettings.haveFormOf(name)
-                ? "is protected, because the application has no such client, pool, cache or method. Its schema lists the settings"
+                ? ReasonCode.NO_SUCH_COMPONENT.of()
                 : null;
     }
 
@@ -89,7 +90,7 @@ public record LocalChecks(Schema schema, PropertyUsageAnalyzer usageAnalyzer, De
     }
 
     @Override
-    public List<Violation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
+    public List<CodedViolation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
         return start.problems(changes.stream().filter(it -> !isOfAnotherApplication(it.name())).toList(), before);
     }
 
@@ -98,7 +99,7 @@ public record LocalChecks(Schema schema, PropertyUsageAnalyzer usageAnalyzer, De
         if (usageAnalyzer.isUseUnknown(name)) {
             String similar = usageAnalyzer.nearest(name);
             return "can't be checked: this instance has read more names than it records, and this one is not among them. "
-                    + (similar == null ? "Import through another instance, or without unused=reject"
+                    + (similar == null ? "Import through another instance"
                             : "Did you mean " + similar + "?");
         } else if (usageAnalyzer.effect(name) != Effect.UNUSED) {
             return null;

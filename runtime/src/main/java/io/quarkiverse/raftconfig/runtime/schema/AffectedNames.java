@@ -8,10 +8,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** The names that the application reads and that a write concerns, each with the written name that is the cause. */
 final class AffectedNames {
@@ -71,8 +73,13 @@ final class AffectedNames {
     }
 
     /** A violation of the written name that is the cause for {@code read}. */
-    Violation violation(String read, String message) {
-        return new Violation(PropertyName.printable(written.getOrDefault(read, read)), message);
+    CodedViolation violation(String read, CodedReason reason) {
+        return reason.at(PropertyName.printable(written.getOrDefault(read, read)));
+    }
+
+    /** The same, with the code {@link ReasonCode#PREVENTS_START}. */
+    CodedViolation violation(String read, String message) {
+        return violation(read, ReasonCode.PREVENTS_START.of(message));
     }
 
     /** Whether the write has {@code name} itself, for any profile. */

@@ -25,11 +25,13 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** Checks a value against the constraints of the place that declares it, with the application's validator. */
 record Constraints(Validator validator, ClassLoader application) {
     /** @return the violated constraints, without the value */
-    List<String> broken(Declaration declaration, Object value) {
+    List<CodedReason> broken(Declaration declaration, Object value) {
         if (declaration.constraints().isEmpty()) {
             return List.of();
         }
@@ -48,7 +50,7 @@ record Constraints(Validator validator, ClassLoader application) {
                 violations = validator.validateValue(type, member, wrapped.value);
             }
             return violations.stream().filter(it -> depth(it.getPropertyPath()) >= wrapped.depth)
-                    .map(Constraints::rule).sorted().distinct().toList();
+                    .map(it -> reason(it, declaration)).sorted(Comparator.comparing(CodedReason::message)).distinct().toList();
         } catch (ReflectiveOperationException | LinkageError | ValidationException e) {
             RaftConfigLog.LOG.constraintsNotChecked(declaration.name(), declaration.declaredIn(), e.getClass().getName());
             return List.of();
@@ -96,13 +98,14 @@ record Constraints(Validator validator, ClassLoader application) {
      * A message may contain the value. So only the annotation's own messages are used, if they don't refer to the value.
      * Message keys are only trusted if they are those of Jakarta Validation.
      */
-    private static String rule(ConstraintViolation<?> violation) {
+    private static CodedReason reason(ConstraintViolation<?> violation, Declaration declaration) {
         ConstraintDescriptor<?> constraint = violation.getConstraintDescriptor();
         String rule = text(constraint);
         String template = violation.getMessageTemplate();
         boolean known = !template.contains("{") || template.startsWith("{jakarta.validation.constraints.");
         boolean safe = known && template.equals(constraint.getMessageTemplate());
-        return safe ? violation.getMessage() + ", " + rule : rule;
+        return ReasonCode.CONSTRAINT_VIOLATED.of(safe ? violation.getMessage() + ", " + rule : rule, declaration.declaredBy())
+                .withParts("constraint", ConstraintDetails.of(rule)).with("explanation", safe ? violation.getMessage() : null);
     }
 
     /** The annotation with the attributes that are set, except those that every constraint has. */

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.NameSimilarity;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.smallrye.config.SmallRyeConfig;
 
@@ -56,14 +58,14 @@ public final class DeclaredValues {
     /**
      * What is wrong with {@code value}, the class that declares the property, and what is allowed; empty if the value is valid.
      */
-    public List<String> problems(String name, String value) {
-        List<String> problems = new ArrayList<>(problemsOfName(name));
+    public List<CodedReason> problems(String name, String value) {
+        List<CodedReason> problems = new ArrayList<>(problemsOfName(name));
         problems.addAll(problemsWhereDeclared(name, value));
         return problems;
     }
 
     /** Empty unless {@code name} is below the prefix of a mapping that does not have it. */
-    public List<String> problemsOfName(String name) {
+    public List<CodedReason> problemsOfName(String name) {
         return validatesUnknown && !builderSettings.ignores(name)
                 ? schema.notMappedBy(name).stream().map(it -> unmapped(name, it)).toList()
                 : List.of();
@@ -73,12 +75,12 @@ public final class DeclaredValues {
      * As {@link #problems}, if another application writes the value: names that nothing here declares are its own affair, and
      * hidden from this application.
      */
-    public List<String> problemsWhereDeclared(String name, String value) {
+    public List<CodedReason> problemsWhereDeclared(String name, String value) {
         return schema.declarationsOf(name).stream().flatMap(it -> problems(it, value).stream()).distinct().toList();
     }
 
     /** Null if {@code value} is a valid flag, or the build has no check for flags. */
-    public @Nullable String problemOfFlag(String value) {
+    public @Nullable CodedReason problemOfFlag(String value) {
         return schema.flagCheck().flatMap(it -> problems(it, value).stream().findFirst()).orElse(null);
     }
 
@@ -89,7 +91,12 @@ public final class DeclaredValues {
 
     /** A description of the allowed values. */
     public String allowed(Declaration declaration) {
-        return allowed.of(declaration);
+        return allowed.of(declaration).text();
+    }
+
+    /** The same as data, as {@code GET /schema} shows it. */
+    public Map<String, String> valueType(Declaration declaration) {
+        return allowed.of(declaration).data();
     }
 
     /** All allowed values, if there are only a few: those of an enum, or true and false. Otherwise empty. */
@@ -97,22 +104,21 @@ public final class DeclaredValues {
         return allowed.values(declaration);
     }
 
-    private String unmapped(String name, MappingRoot root) {
+    private CodedReason unmapped(String name, MappingRoot root) {
         String nearest = NameSimilarity.nearest(ParsedName.of(name).withoutProfile(),
                 schema.declarations().stream().map(Declaration::name),
                 it -> true);
-        return "is not one of the properties below " + root.prefix() + " that " + root.declaredIn() + " maps"
-                + (nearest == null ? "" : " (did you mean " + nearest + "?)") + "; "
-                + VALIDATE_UNKNOWN + "=false in the application permits it";
+        return ReasonCode.UNMAPPED_NAME
+                .of(root.prefix(), root.declaredIn(), nearest == null ? "" : " (did you mean " + nearest + "?)")
+                .with("didYouMean", nearest);
     }
 
-    private List<String> problems(Declaration declaration, String value) {
+    private List<CodedReason> problems(Declaration declaration, String value) {
         Converter<?> converter;
         try {
             converter = converters.computeIfAbsent(declaration, it -> Optional.ofNullable(conversion.of(it))).orElse(null);
         } catch (TypeNotPresentException e) {
-            return List.of("can't be checked: the application can't load " + e.typeName() + ", which "
-                    + declaration.declaredBy() + " declares. In a native executable, add it to @RegisterForReflection");
+            return List.of(ReasonCode.TYPE_NOT_LOADABLE.of(e.typeName(), declaration.declaredBy()));
         }
         if (converter == null) {
             return List.of();
@@ -121,20 +127,20 @@ public final class DeclaredValues {
         try {
             converted = converter.convert(value);
         } catch (InvalidValue e) {
-            return List.of(String.valueOf(e.getMessage()));
+            return List.of(ReasonCode.INVALID_VALUE.of(String.valueOf(e.getMessage())));
         } catch (RuntimeException e) {
             // A converter of the application may throw any exception, and its message may contain the value.
-            return List.of("must be " + allowed(declaration) + declares(declaration));
+            return List.of(mismatch(ReasonCode.WRONG_TYPE, declaration));
         }
         if (converted == null) {
             return declaration.optional() ? List.of()
-                    : List.of("must not be empty, but " + allowed(declaration) + declares(declaration));
+                    : List.of(mismatch(ReasonCode.VALUE_EMPTY, declaration));
         }
-        return constraints.broken(declaration, converted).stream()
-                .map(it -> it + ": declared by " + declaration.declaredBy()).toList();
+        return constraints.broken(declaration, converted);
     }
 
-    private static String declares(Declaration declaration) {
-        return ": " + declaration.declaredBy() + " declares " + declaration.type();
+    private CodedReason mismatch(ReasonCode code, Declaration declaration) {
+        AllowedValues.Allowed expected = allowed.of(declaration);
+        return code.of(expected.text(), declaration.declaredBy(), declaration.type()).withParts("expected", expected.data());
     }
 }

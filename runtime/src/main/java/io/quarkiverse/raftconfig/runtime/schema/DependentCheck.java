@@ -2,9 +2,11 @@ package io.quarkiverse.raftconfig.runtime.schema;
 
 import java.util.List;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ContextArguments;
 import io.smallrye.config.ConfigValue;
 
 /** A declared property that gets its value from a written name must have a valid one. */
@@ -17,18 +19,19 @@ record DependentCheck(String dependent, AffectedNames affected, References.Input
     }
 
     @Override
-    public List<Violation> problems(HypotheticalState state, boolean quick) {
+    public List<CodedViolation> problems(HypotheticalState state, boolean quick) {
         ConfigValue value = config.showing(state, () -> config.value(dependent));
         if (value.hasProblems()) {
             // The default of an injection point does not replace an expression that refers to nothing.
             return schema.declarationsOf(dependent).stream().filter(it -> !it.mapped() && !it.optional())
-                    .map(it -> StartupCheck.missing(dependent, it.declaredBy(), "")).toList();
+                    .map(it -> StartupCheck.missing(dependent, it.declaredBy())).toList();
         }
-        List<String> problems = value.getValue() == null ? List.of()
+        List<CodedReason> problems = value.getValue() == null ? List.of()
                 : values.problemsWhereDeclared(dependent, value.getValue());
         String shown = PropertyName.printable(dependent);
-        return problems.stream().map(it -> affected.violation(dependent, (inputs.referenced().isEmpty()
-                ? "changes the value of " + shown
-                : "changes what the expression of " + shown + " gives") + ", and that " + it)).toList();
+        String change = inputs.referenced().isEmpty() ? "changes the value of " + shown
+                : "changes what the expression of " + shown + " gives";
+        return problems.stream().map(it -> affected.violation(dependent,
+                it.withMessage(change + ", and that " + it.message()).with(ContextArguments.DEPENDENT, shown))).toList();
     }
 }

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.smallrye.config.inject.ConfigProducerUtil;
 
 /** SmallRye Config must be able to inject a {@code @ConfigProperty}: for a list or map, with all its keys and elements. */
@@ -24,13 +24,13 @@ record InjectionCheck(Declaration point, AffectedNames affected, HypotheticalCon
     }
 
     @Override
-    public List<Violation> problems(HypotheticalState state, boolean quick) {
+    public List<CodedViolation> problems(HypotheticalState state, boolean quick) {
         return config.showing(state, () -> {
             Set<String> names = names(state, quick);
             boolean isMissing = point.defaultValue() == null && names.stream().noneMatch(this::hasValue)
                     && !hasValue(point.name());
             if (isMissing) {
-                return point.required() ? List.of(StartupCheck.missing(point.name(), point.declaredBy(), "")) : List.of();
+                return point.required() ? List.of(StartupCheck.missing(point.name(), point.declaredBy())) : List.of();
             }
             return canBeInjected(names) ? List.of()
                     : List.of(affected.violation(affected.below(point.name()).findFirst().orElse(point.name()),

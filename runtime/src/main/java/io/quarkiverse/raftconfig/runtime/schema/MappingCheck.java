@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
@@ -36,7 +36,7 @@ record MappingCheck(MappingGroup group, AffectedNames affected, Schema schema, H
     }
 
     @Override
-    public List<Violation> problems(HypotheticalState state, boolean quick) {
+    public List<CodedViolation> problems(HypotheticalState state, boolean quick) {
         return config.showing(state, () -> {
             Set<String> names = quick && !affected.areIndirectBelow(group.prefix())
                     ? listed(state, affected.names())
@@ -77,7 +77,7 @@ record MappingCheck(MappingGroup group, AffectedNames affected, Schema schema, H
         return batches;
     }
 
-    private List<Violation> problems(Set<String> names) {
+    private List<CodedViolation> problems(Set<String> names) {
         RuntimeException failure = failure(names, group.rejectsUnknown(), name -> {
         });
         if (failure == null) {

@@ -9,10 +9,11 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
@@ -27,16 +28,13 @@ import io.smallrye.config.SmallRyeConfig;
 record MappingFailure(MappingGroup group, AffectedNames affected, Schema schema, HypotheticalConfig config, Set<String> listed,
         Set<String> read) {
 
-    private static final String TOGETHER = ". Write or remove all parts that belong together in one request: PATCH /properties, a "
-            + "transaction or an import";
-
     /**
      * At least one. To be called while the configuration shows the state.
      *
      * @param failure of a build that accepts unknown names; null if that succeeds
      */
-    List<Violation> violations(@Nullable RuntimeException failure) {
-        List<Violation> found = keysInTwoForms();
+    List<CodedViolation> violations(@Nullable RuntimeException failure) {
+        List<CodedViolation> found = keysInTwoForms();
         if (found.isEmpty()) {
             found = failure == null ? unread() : missing();
         }
@@ -51,7 +49,7 @@ record MappingFailure(MappingGroup group, AffectedNames affected, Schema schema,
                         : thrownBy(failure))));
     }
 
-    private List<Violation> unread() {
+    private List<CodedViolation> unread() {
         return affected.below(group.prefix()).filter(it -> listed.contains(it) && !read.contains(it))
                 .map(it -> affected.violation(it, "would prevent the start: " + group.owner(it) + " does not read it, and "
                         + "SmallRye Config rejects such names. " + SmallRyeConfig.SMALLRYE_CONFIG_MAPPING_VALIDATE_UNKNOWN
@@ -59,9 +57,9 @@ record MappingFailure(MappingGroup group, AffectedNames affected, Schema schema,
                 .toList();
     }
 
-    private List<Violation> missing() {
+    private List<CodedViolation> missing() {
         return read.stream().filter(this::isRequired).flatMap(name -> missingFor(name).stream()
-                .map(it -> StartupCheck.missing(it, group.owner(name), TOGETHER))).toList();
+                .map(it -> ReasonCode.GROUP_INCOMPLETE.of(group.owner(name)).at(PropertyName.printable(it)))).toList();
     }
 
     private boolean isRequired(String name) {
@@ -85,8 +83,8 @@ record MappingFailure(MappingGroup group, AffectedNames affected, Schema schema,
      * {@code fees.new}, {@code fees."new"} and {@code fees."new[1]"} are one element. SmallRye Config reads it by one of these
      * names, and rejects the properties with the others.
      */
-    private List<Violation> keysInTwoForms() {
-        List<Violation> problems = new ArrayList<>();
+    private List<CodedViolation> keysInTwoForms() {
+        List<CodedViolation> problems = new ArrayList<>();
         Map<String, String> firstByElement = new HashMap<>();
         for (String name : listed) {
             for (Segment segment : ParsedName.of(name).segments()) {
@@ -108,9 +106,10 @@ record MappingFailure(MappingGroup group, AffectedNames affected, Schema schema,
         return isGroup ? segment.keyOfGroup() : segment.text();
     }
 
-    private Violation inTwoForms(String name, String other) {
-        return new Violation(PropertyName.printable(name), "has the same key as " + PropertyName.printable(other) + ": "
-                + group.owner(name) + " would read only one of them. Use the same form in all names, or another key");
+    private CodedViolation inTwoForms(String name, String other) {
+        return ReasonCode.PREVENTS_START.of("has the same key as " + PropertyName.printable(other) + ": "
+                + group.owner(name) + " would read only one of them. Use the same form in all names, or another key")
+                .at(PropertyName.printable(name));
     }
 
     /** Which class of the application has thrown an exception. A converter or a validator may throw any. */

@@ -9,13 +9,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigValidator;
 
@@ -29,7 +29,7 @@ public final class NextStart {
     private static final int LOGGED_MAX = 100;
 
     /** The problems that exist without a write. Each is logged once. */
-    private final Set<Violation> logged = ConcurrentHashMap.newKeySet();
+    private final Set<CodedViolation> logged = ConcurrentHashMap.newKeySet();
     private final Schema schema;
     private final Dependents dependents;
     private final HypotheticalConfig config;
@@ -81,15 +81,15 @@ public final class NextStart {
      * What would keep the application from starting after {@code changes}; empty if it could start, or can't start without
      * them either. May block, because validators may.
      */
-    public List<Violation> problems(List<Change> changes, HypotheticalState before) {
+    public List<CodedViolation> problems(List<Change> changes, HypotheticalState before) {
         HypotheticalState after = before.after(changes);
         dependents.refresh();
         return checksFor(config.withReplacedLists(changes, before, after)).stream()
                 .flatMap(check -> newProblems(check, before, after).stream()).distinct().toList();
     }
 
-    private List<Violation> newProblems(StartupCheck check, HypotheticalState before, HypotheticalState after) {
-        List<Violation> found = check.problems(after, true);
+    private List<CodedViolation> newProblems(StartupCheck check, HypotheticalState before, HypotheticalState after) {
+        List<CodedViolation> found = check.problems(after, true);
         if (found.isEmpty() || !passes(check, before)) {
             return List.of();
         }
@@ -98,7 +98,7 @@ public final class NextStart {
 
     /** If it fails, the stored values are wrong already, or the check can't run here. A write may be a step of the repair. */
     private boolean passes(StartupCheck check, HypotheticalState before) {
-        List<Violation> problems = check.problems(before, false);
+        List<CodedViolation> problems = check.problems(before, false);
         problems.stream().findFirst().filter(it -> logged.size() < LOGGED_MAX && logged.add(it))
                 .ifPresent(it -> RaftConfigLog.LOG.failsAlready(it.name(), it.message()));
         return problems.isEmpty();

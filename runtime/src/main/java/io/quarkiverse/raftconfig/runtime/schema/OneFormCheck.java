@@ -3,10 +3,10 @@ package io.quarkiverse.raftconfig.runtime.schema;
 import java.util.List;
 import java.util.NavigableSet;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /**
  * The key of a map, such as the name of a data source, is written with quotes in all its settings, or in none. SmallRye Config
@@ -20,7 +20,7 @@ record OneFormCheck(String setting, AffectedNames affected, HypotheticalConfig c
     }
 
     @Override
-    public List<Violation> problems(HypotheticalState state, boolean quick) {
+    public List<CodedViolation> problems(HypotheticalState state, boolean quick) {
         return config.showing(state, () -> {
             NavigableSet<String> names = config.listed(Schema.extensionOf(setting));
             for (ParsedName.Segment segment : ParsedName.of(setting).segments().stream().skip(2).toList()) {

@@ -2,9 +2,10 @@ package io.quarkiverse.raftconfig.runtime.schema;
 
 import java.util.List;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
  * Only one name of a setting may be stored. With two, a rule of Quarkus would choose one, and writes of the other would do
@@ -19,11 +20,10 @@ record OneNameCheck(String written, List<String> names) implements StartupCheck 
     }
 
     @Override
-    public List<Violation> problems(HypotheticalState state, boolean quick) {
+    public List<CodedViolation> problems(HypotheticalState state, boolean quick) {
         return state.find(written) == null ? List.of()
                 : names.stream().filter(it -> !it.equals(written) && state.find(it) != null).limit(1)
-                        .map(it -> new Violation(PropertyName.printable(written), "is the same setting as "
-                                + PropertyName.printable(it) + ". Write only that name, or remove it in the same write"))
+                        .map(it -> ReasonCode.SAME_SETTING.of(PropertyName.printable(it)).at(PropertyName.printable(written)))
                         .toList();
     }
 }

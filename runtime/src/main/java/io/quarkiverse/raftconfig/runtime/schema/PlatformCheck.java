@@ -5,9 +5,9 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 
 /** SmallRye Config must be able to build a mapping of Quarkus or of an extension, and the rules of that extension must hold. */
@@ -21,7 +21,7 @@ record PlatformCheck(ConfigClass mapping, AffectedNames affected, Dependents dep
     }
 
     @Override
-    public List<Violation> problems(HypotheticalState state, boolean quick) {
+    public List<CodedViolation> problems(HypotheticalState state, boolean quick) {
         String expected = config.showing(state, this::expected);
         if (expected == null) {
             return List.of();

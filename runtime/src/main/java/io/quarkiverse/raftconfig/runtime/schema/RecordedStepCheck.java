@@ -3,8 +3,8 @@ package io.quarkiverse.raftconfig.runtime.schema;
 import java.util.List;
 import java.util.Set;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.smallrye.config.SmallRyeConfig;
 
 /** A step of an extension's start must not fail. */
@@ -17,7 +17,7 @@ record RecordedStepCheck(Dependents.RecordedStep recorded, AffectedNames affecte
     }
 
     @Override
-    public List<Violation> problems(HypotheticalState state, boolean quick) {
+    public List<CodedViolation> problems(HypotheticalState state, boolean quick) {
         ExtensionConfigValidator.Step step = recorded.step();
         return config.showing(state, this::succeeds) ? List.of()
                 : affected.names().stream().filter(it -> affected.isWritten(it) && recorded.inputs().contains(it))

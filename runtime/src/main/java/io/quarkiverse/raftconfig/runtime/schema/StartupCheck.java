@@ -2,9 +2,10 @@ package io.quarkiverse.raftconfig.runtime.schema;
 
 import java.util.List;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** Checks one thing that the application needs to start, and that a write affects. */
 interface StartupCheck {
@@ -15,7 +16,7 @@ interface StartupCheck {
      * @param quick whether to leave out the elements of lists and maps that the write does not affect. May report false
      *        positives
      */
-    List<Violation> problems(HypotheticalState state, boolean quick);
+    List<CodedViolation> problems(HypotheticalState state, boolean quick);
 
     /** Whether {@code quick} makes a difference to {@link #problems}. */
     default boolean hasQuickCheck() {
@@ -25,8 +26,7 @@ interface StartupCheck {
     /** Whether a value that is fine with nothing else stored can fail together with other stored values. */
     boolean combinesValues();
 
-    static Violation missing(String name, String requiredBy, String wayOut) {
-        return new Violation(PropertyName.printable(name),
-                "is required by " + requiredBy + " to start, and no config source would have a value" + wayOut);
+    static CodedViolation missing(String name, String requiredBy) {
+        return ReasonCode.REQUIRED_TO_START.of(requiredBy).at(PropertyName.printable(name));
     }
 }

@@ -2,10 +2,10 @@ package io.quarkiverse.raftconfig.runtime.schema;
 
 import java.util.List;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /** The library of an extension must be able to parse the value of {@code setting}. */
 record ValueCheck(String setting, ExtensionConfigValidator.ValueRule rule, AffectedNames affected,
@@ -17,7 +17,7 @@ record ValueCheck(String setting, ExtensionConfigValidator.ValueRule rule, Affec
     }
 
     @Override
-    public List<Violation> problems(HypotheticalState state, boolean quick) {
+    public List<CodedViolation> problems(HypotheticalState state, boolean quick) {
         return config.showing(state, this::isAccepted) ? List.of()
                 : List.of(affected.violation(setting,
                         (affected.isWritten(setting) ? "" : "changes " + PropertyName.printable(setting) + ", which then ")

@@ -67,7 +67,7 @@ public record UsageReporter(Schema schema, PropertyUsageAnalyzer usageAnalyzer, 
                 schema.declarations().stream().filter(it -> names.canBeStored(it.name()) && !it.has(Trait.FIXED))
                         .map(it -> new Description.Declared(it.name(), it.type().toString(), values.allowed(it), it.optional(),
                                 usageAnalyzer.effect(it), it.declaredBy(), names.isSecret(it.name()), it.has(Trait.OTHER_NAME),
-                                it.constraints(), values.values(it)))
+                                it.constraints(), values.values(it), values.valueType(it)))
                         .toList(),
                 schema.mappings().stream().map(it -> new Description.Mapping(it.prefix(), it.declaredIn())).toList());
     }

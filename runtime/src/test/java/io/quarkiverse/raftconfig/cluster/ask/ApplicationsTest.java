@@ -17,7 +17,6 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
 import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
@@ -29,6 +28,9 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
 
@@ -184,7 +186,7 @@ class ApplicationsTest implements Followers {
 
         // but that of another application does
         rejects("billing", "limit");
-        assertThat(check("limit").violations()).extracting(Violation::message).anyMatch(it -> it.contains("billing"));
+        assertThat(check("limit").violations()).extracting(CodedViolation::message).anyMatch(it -> it.contains("billing"));
 
         // and after ten minutes its own count again
         rejects("billing");
@@ -326,8 +328,9 @@ class ApplicationsTest implements Followers {
         rejected.put(new Build("orders", "0123456789abcdef", List.of("orders", "prod")), List.of("limit"));
         rejected.put(new Build("orders", "fedcba9876543210", List.of("orders", "prod")), List.of());
 
-        assertThat(check("limit").violations()).containsExactly(new Violation("limit",
-                "can't be used by the application orders (build 0123456789ab-prod): it must be a number"));
+        assertThat(check("limit").violations()).containsExactly(new CodedReason("invalid-value",
+                Map.of("application", "orders", "build", "0123456789ab-prod"),
+                "can't be used by the application orders (build 0123456789ab-prod): it must be a number").at("limit"));
     }
 
     @Test
@@ -345,7 +348,7 @@ class ApplicationsTest implements Followers {
         }
 
         @Override
-        public CompletionStage<List<Violation>> problems(Transaction values) {
+        public CompletionStage<List<CodedViolation>> problems(Transaction values) {
             return CompletableFuture.completedFuture(List.of());
         }
 
@@ -391,6 +394,6 @@ class ApplicationsTest implements Followers {
         }
         return CompletableFuture
                 .completedFuture(new FeedResponse.Checked(rejected.getOrDefault(question.build(), List.of()).stream()
-                        .map(it -> new FeedResponse.Problem(it, "must be a number")).toList()));
+                        .map(it -> ReasonCode.INVALID_VALUE.of("must be a number").at(it)).toList()));
     }
 }

@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** What must hold in every run, after every event. */
 final class Checks {
@@ -123,7 +124,7 @@ final class Checks {
     }
 
     static FeedResponse answerOf(Build build) {
-        return new FeedResponse.Checked(List.of(new FeedResponse.Problem(build.application(), build.schema())));
+        return new FeedResponse.Checked(List.of(ReasonCode.UNSPECIFIED.of(build.schema()).at(build.application())));
     }
 
     /** After {@link #healed}: the members know all applications, and each answers, unless the one asked is just moving. */

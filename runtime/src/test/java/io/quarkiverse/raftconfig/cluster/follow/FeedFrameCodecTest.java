@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
@@ -36,6 +37,9 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** The bytes between a follower and its source. Other versions read what these tests pin down: add, don't change. */
 class FeedFrameCodecTest {
@@ -44,6 +48,18 @@ class FeedFrameCodecTest {
     private static final ClusterRevision CLUSTER_REVISION = new ClusterRevision(CLUSTER, 7);
     private static final String PLACE_HEX = CLUSTER_HEX + "0000000000000007";
     private static final Bytes BYTES = Bytes.wrap(new byte[] { 10, 11 });
+    /** Its code is one of a later version. */
+    private static final CodedViolation CODED = new CodedReason("c", Map.of("k", "v"), "no").at("a");
+    private static final String CHECKED_WITH_CODE = "00 05 08 00000035 "
+            + "0000000000000008 05 00000001 00000001 61 00000002 6e6f 00 00000000 00 00000000 "
+            + "00000001 63 00000001 00000001 6b 00000001 76";
+    private static final String FAILED_WITH_CODE = "00 02 08 00000032 "
+            + "0000000000000008 04 05 00000002 6e6f "
+            + "00000001 00000001 61 00000002 6e6f 00000001 63 00000001 00000001 6b 00000001 76";
+    private static final String DESCRIBED_WITH_TYPE = "00 05 08 00000058 "
+            + "0000000000000008 05 00000000 00 00000000 "
+            + "01 00000001 00000001 78 00000001 74 00000001 61 01 00 00000001 62 00 00 00000000 00000000 00000000 "
+            + "00000000 00000000 00 00000001 00000004 6b696e64 00000004 74657874";
 
     private static Map<FeedFrame, String> golden() {
         Map<FeedFrame, String> golden = new LinkedHashMap<>();
@@ -81,7 +97,7 @@ class FeedFrameCodecTest {
                 "00 01 08 00000010 0000000000000008 04 05 00000002 6e6f");
         golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Check(new Build("a", "bc"), BYTES, null)),
                 "00 01 04 00000022 0000000000000008 0000000000000009 04 00000001 61 00000002 6263 00000002 0a0b");
-        golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(new FeedResponse.Problem("a", "no")))),
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(ReasonCode.UNSPECIFIED.of("no").at("a")))),
                 "00 01 08 00000018 0000000000000008 05 00000001 00000001 61 00000002 6e6f");
         golden.put(
                 new FeedFrame.Answer(8,
@@ -115,7 +131,17 @@ class FeedFrameCodecTest {
                         + "00000001 00000001 61 00000002 6263 02");
         golden.putAll(goldenOfApplications());
         golden.putAll(goldenOfSingleInstances());
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(CODED))), CHECKED_WITH_CODE);
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Failed(FeedResponse.FailureCause.REFUSED, "no", List.of(CODED))),
+                FAILED_WITH_CODE);
+        golden.put(new FeedFrame.Answer(8, described(Map.of("kind", "text"), null)), DESCRIBED_WITH_TYPE);
         return golden;
+    }
+
+    private static FeedResponse described(Map<String, String> valueType, @Nullable List<Description.Deployed> deployed) {
+        var declared = new Description.Declared("x", "t", "a", true, Effect.LIVE, "b", false, false, List.of(), List.of(),
+                valueType);
+        return new FeedResponse.Checked(List.of(), Verdict.NONE, new Description(List.of(declared), List.of(), deployed));
     }
 
     private static Map<FeedFrame, String> goldenOfApplications() {
@@ -128,7 +154,7 @@ class FeedFrameCodecTest {
                 List.of(new Change("y", null, Expectation.none())), new TreeSet<>(List.of("x")), true, 6);
         Description description = new Description(
                 List.of(new Description.Declared("x", "t", "a", true, Effect.LIVE, "b", false, true, List.of("c"),
-                        List.of("v"))),
+                        List.of("v"), Map.of())),
                 List.of(new Description.Mapping("p", "m")));
         Map<FeedFrame, String> golden = new LinkedHashMap<>();
         golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Check(build, BYTES, inquiry)),
@@ -247,6 +273,38 @@ class FeedFrameCodecTest {
                 assertThat(read.builds().contains(Build.UNKNOWN)).as(count + " builds").isEqualTo(count > 30);
             });
         }
+    }
+
+    @Test
+    void anEarlierVersionReadsTheTextsOfAnswersWithCodes() {
+        // when a reader stops after the fields of version 4, as released nodes do, then it has all but the codes
+        assertThat(readAsVersion(4, CHECKED_WITH_CODE))
+                .isEqualTo(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(ReasonCode.UNSPECIFIED.of("no").at("a")))));
+        assertThat(readAsVersion(4, DESCRIBED_WITH_TYPE)).isEqualTo(new FeedFrame.Answer(8, described(Map.of(), List.of())));
+
+        // and a failure begins with the fields of version 1
+        String released = golden()
+                .get(new FeedFrame.Answer(8, new FeedResponse.Failed(FeedResponse.FailureCause.REFUSED, "no")));
+        int header = "00 01 08 00000010 ".length();
+        assertThat(FAILED_WITH_CODE.substring(header)).startsWith(released.substring(header));
+    }
+
+    private static @Nullable FeedFrame readAsVersion(int version, String hex) {
+        byte[] packet = HexFormat.of().parseHex(hex.replace(" ", ""));
+        packet[1] = (byte) version;
+        return new FrameFragmenter().received(packet);
+    }
+
+    @Test
+    void aMalformedCodeOrArgumentIsLeftOut() {
+        // given a faulty application
+        FeedFrame sent = new FeedFrame.Answer(8,
+                new FeedResponse.Checked(List.of(new CodedReason("<b>", Map.of("k", "v"), "no").at("a"),
+                        new CodedReason("c", Map.of("k", "v", "k.".repeat(1_000), "v"), "no").at("a"))));
+
+        // when its answer is read, then the texts stay
+        assertThat(new FrameFragmenter().received(FrameFragmenter.of(sent).get(0))).isEqualTo(
+                new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(ReasonCode.UNSPECIFIED.of("no").at("a"), CODED))));
     }
 
     @Test

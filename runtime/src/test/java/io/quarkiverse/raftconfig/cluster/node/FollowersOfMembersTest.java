@@ -12,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
@@ -25,6 +24,8 @@ import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** Followers are connected to one member, and counted through each. */
 class FollowersOfMembersTest {
@@ -69,7 +70,7 @@ class FollowersOfMembersTest {
         // then each of the others asks one instance of both
         Verdicts checked = check(members.get(0));
         assertThat(checked.unchecked()).isEmpty();
-        assertThat(checked.violations()).extracting(Violation::message).containsExactly(
+        assertThat(checked.violations()).extracting(CodedViolation::message).containsExactly(
                 "can't be used by the application orders: it is asked as a follower",
                 "can't be used by the application shop (build 2): it is asked as a member");
         assertThat(asked).containsExactlyInAnyOrder(new Build("shop", "2"), new Build("orders", "1"));
@@ -157,9 +158,10 @@ class FollowersOfMembersTest {
             }
 
             @Override
-            public CompletionStage<List<Violation>> problems(Transaction values) {
+            public CompletionStage<List<CodedViolation>> problems(Transaction values) {
                 asked.add(build);
-                return CompletableFuture.completedFuture(List.of(new Violation("limit", "is asked as a member")));
+                return CompletableFuture
+                        .completedFuture(List.of(ReasonCode.INVALID_VALUE.of("is asked as a member").at("limit")));
             }
         });
     }
@@ -192,7 +194,7 @@ class FollowersOfMembersTest {
             asked.add(question.build());
             return CompletableFuture
                     .completedFuture(
-                            new FeedResponse.Checked(List.of(new FeedResponse.Problem("limit", "is asked as a follower"))));
+                            new FeedResponse.Checked(List.of(ReasonCode.UNSPECIFIED.of("is asked as a follower").at("limit"))));
         }
 
         @Override

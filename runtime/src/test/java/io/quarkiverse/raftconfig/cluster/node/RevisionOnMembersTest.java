@@ -12,13 +12,13 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Message;
 import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /** On which members a revision is visible. */
 class RevisionOnMembersTest {
@@ -108,7 +108,7 @@ class RevisionOnMembersTest {
         }
 
         @Override
-        public CompletionStage<List<Violation>> problems(Transaction values) {
+        public CompletionStage<List<CodedViolation>> problems(Transaction values) {
             return CompletableFuture.completedFuture(List.of());
         }
 

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
@@ -25,6 +24,7 @@ import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /** Three members try a value for ten seconds. */
 class TrialsOfMembersTest {
@@ -142,7 +142,7 @@ class TrialsOfMembersTest {
         }
 
         @Override
-        public CompletionStage<List<Violation>> problems(Transaction values) {
+        public CompletionStage<List<CodedViolation>> problems(Transaction values) {
             return CompletableFuture.completedFuture(List.of());
         }
 

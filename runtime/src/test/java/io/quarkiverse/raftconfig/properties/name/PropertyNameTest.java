@@ -8,6 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+
 /** What is a name, and what is none. */
 class PropertyNameTest {
     @ParameterizedTest
@@ -41,12 +43,12 @@ class PropertyNameTest {
     @Test
     void aNameHasAtMost255Bytes() {
         assertThat(PropertyName.problem("a".repeat(255))).isNull();
-        assertThat(PropertyName.problem("a".repeat(256))).contains("255");
+        assertThat(PropertyName.problem("a".repeat(256))).isEqualTo(ReasonCode.NAME_TOO_LONG.of(255));
     }
 
     @Test
     void theProblemTellsWhereItIsAndNotWhatIsThere() {
-        assertThat(PropertyName.problem("abc.\u001bdef")).contains("position 5").doesNotContain("\u001b");
+        assertThat(PropertyName.problem("abc.\u001bdef")).isEqualTo(ReasonCode.NAME_SYNTAX.of(5));
     }
 
     @Test

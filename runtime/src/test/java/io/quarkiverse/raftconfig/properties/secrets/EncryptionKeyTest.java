@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** The text that is stored in place of a secret. */
 class EncryptionKeyTest {
@@ -47,7 +48,7 @@ class EncryptionKeyTest {
     void isNothingThatAClientCanWrite() {
         String encrypted = key.encrypt("a", "1", null);
         assertThat(EncryptedValue.isEncrypted(encrypted)).isTrue();
-        assertThat(PropertyValueRules.problem(encrypted)).contains("encrypted");
+        assertThat(PropertyValueRules.problem(encrypted)).isEqualTo(ReasonCode.VALUE_ENCRYPTED.of());
         assertThat(PropertyValueRules.problem("${encrypted:anything")).isNotNull();
     }
 

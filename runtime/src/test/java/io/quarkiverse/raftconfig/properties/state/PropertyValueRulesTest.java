@@ -17,6 +17,6 @@ class PropertyValueRulesTest {
     @ValueSource(strings = { "${quarkus.datasource.password}", "a${b", "\\${x}", "$${x}", "${", "\ud83d", "\ude00\ud83d",
             "a\ud83db" })
     void theseMayNot(String value) {
-        assertThat(PropertyValueRules.problem(value)).isNotNull().doesNotContain("datasource");
+        assertThat(PropertyValueRules.problem(value)).isNotNull().asString().doesNotContain("datasource");
     }
 }

@@ -20,6 +20,7 @@ import org.eclipse.microprofile.config.spi.Converter;
 import org.hibernate.validator.constraints.LuhnCheck;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
@@ -33,12 +34,24 @@ class DeclaredValuesTest {
             .addDiscoveredConverters().build();
 
     @Test
+    void aReasonHasTheTypeAsDataButNotTheValue() {
+        assertThat(values(injected("a", list(INTEGER), false)).problems("a", "1,canary")).singleElement().satisfies(reason -> {
+            assertThat(reason.code()).isEqualTo("wrong-type");
+            assertThat(reason.arguments()).containsEntry("expected.kind", "list")
+                    .containsEntry("expected.element.kind", "integer")
+                    .containsEntry("expected.element.max", "2147483647");
+            assertThat(reason.toString()).doesNotContain("canary");
+        });
+    }
+
+    @Test
     void aValueThatDoesNotConvertIsRefusedByWhoDeclaresIt() {
         DeclaredValues values = values(injected("a", ValueType.of("int"), false));
 
         assertThat(values.problems("a", "42")).isEmpty();
-        assertThat(values.problems("a", "forty-two")).containsExactly("must be a whole number from -2147483648 to "
-                + "2147483647: " + Places.class.getName() + "#field declares int");
+        assertThat(values.problems("a", "forty-two")).map(CodedReason::message)
+                .containsExactly("must be a whole number from -2147483648 to "
+                        + "2147483647: " + Places.class.getName() + "#field declares int");
     }
 
     @Test
@@ -46,14 +59,15 @@ class DeclaredValuesTest {
         DeclaredValues values = values(injected("a", ValueType.of(DayOfWeek.class.getName()), false));
 
         assertThat(values.problems("a", "monday")).isEmpty();
-        assertThat(values.problems("a", "someday")).singleElement().asString().contains("one of MONDAY, TUESDAY");
+        assertThat(values.problems("a", "someday")).map(CodedReason::message).singleElement().asString()
+                .contains("one of MONDAY, TUESDAY");
     }
 
     @Test
     void emptyIsAValueOfOptionalOnesOnly() {
         ValueType number = ValueType.of("int");
         assertThat(values(injected("a", number, true)).problems("a", "")).isEmpty();
-        assertThat(values(injected("a", number, false)).problems("a", "")).singleElement().asString()
+        assertThat(values(injected("a", number, false)).problems("a", "")).map(CodedReason::message).singleElement().asString()
                 .contains("must not be empty");
     }
 
@@ -64,7 +78,8 @@ class DeclaredValuesTest {
         assertThat(values(injected("a", ValueType.of("int").array(), false)).problems("a", "1,b")).hasSize(1);
         ValueType map = ValueType.of(Map.class.getName(), ValueType.of("java.lang.String"), ValueType.of(INTEGER));
         assertThat(values(injected("a", map, false)).problems("a", "x=1;y=2")).isEmpty();
-        assertThat(values(injected("a", map, false)).problems("a", "x=1;y=b")).singleElement().asString()
+        assertThat(values(injected("a", map, false)).problems("a", "x=1;y=b")).map(CodedReason::message).singleElement()
+                .asString()
                 .contains("key=value");
     }
 
@@ -89,7 +104,8 @@ class DeclaredValuesTest {
                 "acme.IsGone", List.of());
 
         for (Declaration place : List.of(injected("a", ValueType.of("acme.IsGone"), false), converted)) {
-            assertThat(values(place).problems("a", "1")).singleElement().asString().contains("can't be checked", "acme.IsGone");
+            assertThat(values(place).problems("a", "1")).map(CodedReason::message).singleElement().asString()
+                    .contains("can't be checked", "acme.IsGone");
         }
     }
 
@@ -101,7 +117,8 @@ class DeclaredValuesTest {
             assertThat(address.problems("a", value)).as(value).isEmpty();
         }
         for (String value : List.of("10.0.0.256", "10.0.0.256.", "two words", "a..b", "https://acme.com", "")) {
-            assertThat(address.problems("a", value)).as(value).singleElement().asString().contains("an IP address or a host");
+            assertThat(address.problems("a", value)).as(value).map(CodedReason::message).singleElement().asString()
+                    .contains("an IP address or a host");
         }
         DeclaredValues socket = values(injected("a", ValueType.of("java.net.InetSocketAddress"), false));
         assertThat(socket.problems("a", "no.such.host.invalid:80")).isEmpty();
@@ -114,7 +131,8 @@ class DeclaredValuesTest {
                 Dozens.class.getName(), List.of());
 
         assertThat(values(place).problems("a", "a dozen")).isEmpty();
-        assertThat(values(place).problems("a", "12")).singleElement().asString().contains(Dozens.class.getName());
+        assertThat(values(place).problems("a", "12")).map(CodedReason::message).singleElement().asString()
+                .contains(Dozens.class.getName());
     }
 
     @Test
@@ -123,22 +141,25 @@ class DeclaredValuesTest {
                 null, List.of("@Max(value=10)"));
 
         assertThat(values(place).problems("a", "10")).isEmpty();
-        assertThat(values(place).problems("a", "11")).singleElement().asString()
+        assertThat(values(place).problems("a", "11")).map(CodedReason::message).singleElement().asString()
                 .contains("less than or equal to 10").contains("@Max(value=10)").contains(Places.class.getName() + "#field");
     }
 
     @Test
     void constraintsOfAMappingHoldForWhatIsInAContainerToo() {
         assertThat(values(mapped("a", ValueType.of("java.lang.String"), "code")).problems("a", "AB")).isEmpty();
-        assertThat(values(mapped("a", ValueType.of("java.lang.String"), "code")).problems("a", "ab"))
+        assertThat(values(mapped("a", ValueType.of("java.lang.String"), "code")).problems("a", "ab")).map(CodedReason::message)
                 .singleElement().asString().contains("[A-Z]+");
         // a whole list, and one element, to which the size of the list says nothing
-        assertThat(values(mapped("a", list(INTEGER), "several")).problems("a", "1")).singleElement().asString()
+        assertThat(values(mapped("a", list(INTEGER), "several")).problems("a", "1")).map(CodedReason::message).singleElement()
+                .asString()
                 .contains("@Size(min=2)");
-        assertThat(values(mapped("a", list(INTEGER), "several")).problems("a", "1,0")).singleElement().asString()
+        assertThat(values(mapped("a", list(INTEGER), "several")).problems("a", "1,0")).map(CodedReason::message).singleElement()
+                .asString()
                 .contains("@Min(value=1)");
         assertThat(values(mapped("a", ValueType.of(INTEGER), "several")).problems("a", "1")).isEmpty();
-        assertThat(values(mapped("a", ValueType.of(INTEGER), "several")).problems("a", "0")).singleElement().asString()
+        assertThat(values(mapped("a", ValueType.of(INTEGER), "several")).problems("a", "0")).map(CodedReason::message)
+                .singleElement().asString()
                 .contains("@Min(value=1)");
         assertThat(values(mapped("a", ValueType.of(INTEGER), "byName")).problems("a", "0")).hasSize(1);
         assertThat(values(mapped("a", ValueType.of(INTEGER), "perhaps")).problems("a", "0")).hasSize(1);
@@ -151,7 +172,8 @@ class DeclaredValuesTest {
         Declaration place = mapped("a", ValueType.of("java.lang.String"), "told");
 
         // then the rule is told without it
-        assertThat(values(place).problems("a", "canary")).singleElement().asString().startsWith("@Size(max=1)")
+        assertThat(values(place).problems("a", "canary")).map(CodedReason::message).singleElement().asString()
+                .startsWith("@Size(max=1)")
                 .doesNotContain("canary");
     }
 
@@ -161,7 +183,8 @@ class DeclaredValuesTest {
         Declaration place = mapped("a", ValueType.of("java.lang.String"), "card");
 
         // then the rule alone is told
-        assertThat(values(place).problems("a", "4111111111111112")).singleElement().asString().startsWith("@LuhnCheck")
+        assertThat(values(place).problems("a", "4111111111111112")).map(CodedReason::message).singleElement().asString()
+                .startsWith("@LuhnCheck")
                 .doesNotContain("4111111111111112");
     }
 
@@ -201,7 +224,8 @@ class DeclaredValuesTest {
         assertThat(strict.problems("m.code", "AB")).isEmpty();
         assertThat(strict.problems("mm.other", "x")).isEmpty();
         for (String unknown : List.of("m.other", "%dev.m.other", "m.beside", "m", "m[0]")) {
-            assertThat(strict.problems(unknown, "1")).singleElement().asString().contains(Places.class.getName());
+            assertThat(strict.problems(unknown, "1")).map(CodedReason::message).singleElement().asString()
+                    .contains(Places.class.getName());
         }
         DeclaredValues lenient = values(schema, new SmallRyeConfigBuilder().addDefaultInterceptors()
                 .withSources(new PropertiesConfigSource(Map.of(VALIDATE_UNKNOWN, "false"), "set", 100)).build());

@@ -9,10 +9,10 @@ import jakarta.validation.Validation;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
@@ -40,7 +40,7 @@ class SkippedChecksTest {
         NextStart start = of(broken, with(() -> config.getOptionalValue("pool.size", Integer.class)));
 
         try (Logged log = Logged.forOperators()) {
-            assertThat(problems(start)).extracting(Violation::name).containsExactly("pool.size");
+            assertThat(problems(start)).extracting(CodedViolation::name).containsExactly("pool.size");
             assertThat(log.messages()).singleElement().asString().contains("RAFTCFG05335", "NoClassDefFoundError")
                     .doesNotContain("canary");
         }
@@ -61,7 +61,7 @@ class SkippedChecksTest {
         }
     }
 
-    private static List<Violation> problems(NextStart start) {
+    private static List<CodedViolation> problems(NextStart start) {
         return start.problems(List.of(new Change("pool.size", "canary", Expectation.none())),
                 DecryptedState.EMPTY.after(List.of()));
     }

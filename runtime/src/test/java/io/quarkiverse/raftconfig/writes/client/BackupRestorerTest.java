@@ -25,6 +25,7 @@ import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
@@ -77,7 +78,8 @@ class BackupRestorerTest {
 
     @Test
     void noValueIsRestoredThatTheApplicationCouldNotUse() {
-        ApplicationChecks checks = (name, value) -> name.equals("b") ? List.of("must be a number: acme.Shop#b declares int")
+        ApplicationChecks checks = (name, value) -> name.equals("b")
+                ? List.of(ReasonCode.INVALID_VALUE.of("must be a number: acme.Shop#b declares int"))
                 : List.of();
         WriteValidator strict = TestRules.of(WriteLimits.DEFAULTS, NameRules.DEFAULTS, checks);
         TestWrites.Restoring restores = new TestWrites.Restoring(new ConfigClient(replica, strict, thread, 0));

@@ -31,6 +31,7 @@ import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.StoredSecrets;
@@ -266,7 +267,8 @@ class EncryptedSecretsTest {
     @Test
     void declaredTypesAndLimitsAreThoseOfTheClearValue() {
         WriteLimits small = new WriteLimits(20, 10, WriteLimits.DEFAULTS.store(), 2, 25, 30, 600_000, false);
-        ApplicationChecks digits = (name, value) -> value.matches("\\d+") ? List.of() : List.of("must be a number");
+        ApplicationChecks digits = (name, value) -> value.matches("\\d+") ? List.of()
+                : List.of(ReasonCode.INVALID_VALUE.of("must be a number"));
         SecretEncryption encryption = new SecretEncryption("a", new Keyring(NEW, List.of()), NameRules.DEFAULTS, Map::of);
         AnyThread thread = new AnyThread();
         ConfigStore store = new BlockingConfigStore(

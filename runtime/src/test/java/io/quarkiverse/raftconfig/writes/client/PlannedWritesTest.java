@@ -26,6 +26,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.StoreLimits;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.writes.DuePlans;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 
@@ -40,7 +41,8 @@ class PlannedWritesTest {
     private final AnyThread thread = AnyThread.alone();
     private final List<String> notAllowed = new ArrayList<>();
     private final ConfigClient client = new ConfigClient(replica, TestRules.of(LIMITS, NameRules.DEFAULTS,
-            (name, value) -> notAllowed.contains(value) ? List.of("is wrong") : List.of()), thread, 10);
+            (name, value) -> notAllowed.contains(value) ? List.of(ReasonCode.INVALID_VALUE.of("is wrong")) : List.of()), thread,
+            10);
     private final ConfigStore store = new BlockingConfigStore(client, thread);
     private final ReactiveConfigStore reactive = new UniConfigStore(client);
 

@@ -3,12 +3,14 @@ package io.quarkiverse.raftconfig.writes.client;
 import java.util.List;
 import java.util.Map;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
@@ -24,7 +26,7 @@ final class TestRules {
     static ApplicationChecks requiring(String required) {
         return new ApplicationChecks() {
             @Override
-            public List<String> problems(String name, String value) {
+            public List<CodedReason> problems(String name, String value) {
                 return List.of();
             }
 
@@ -34,9 +36,9 @@ final class TestRules {
             }
 
             @Override
-            public List<Violation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
+            public List<CodedViolation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
                 return before.find(required) != null && before.after(changes).find(required) == null
-                        ? List.of(new Violation(required, "is required by Shop"))
+                        ? List.of(ReasonCode.INVALID_VALUE.of("is required by Shop").at(required))
                         : List.of();
             }
         };

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.combinations;
 
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -151,7 +152,7 @@ class HoldersTest {
             public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
                 return CompletableFuture
                         .completedFuture(new FeedResponse.Checked("1".equals(inquiry.changes().get(0).value()) ? List.of()
-                                : List.of(new FeedResponse.Problem("billing.limit", "is wrong"))));
+                                : List.of(ReasonCode.UNSPECIFIED.of("is wrong").at("billing.limit"))));
             }
         });
         installation.time().passMillis(2_000);

@@ -200,7 +200,7 @@ class ConsoleValuesIT {
                 "muss eine gültige E-Mail-Adresse sein",
                 "must be one of INVOICE, CARD", "muss einer dieser Werte sein: INVOICE, CARD",
                 "must be text that converts to java.time.LocalTime", "muss Text sein, aus dem java.time.LocalTime wird",
-                Objects.requireNonNull(PropertyName.problem("x".repeat(300))), "darf höchstens 255 Bytes haben",
+                Objects.requireNonNull(PropertyName.problem("x".repeat(300))).message(), "darf höchstens 255 Bytes haben",
                 "must match \"[a-z]+\", @Pattern(regexp=[a-z]+): declared by shop.Terms#key", "muss zu \"[a-z]+\" passen",
                 "Nur ungerade Zahlen, @Odd: declared by shop.Terms#limit", "Nur ungerade Zahlen",
                 "@Length(min=2): declared by shop.Terms#name", "muss mindestens 2 lang sein");

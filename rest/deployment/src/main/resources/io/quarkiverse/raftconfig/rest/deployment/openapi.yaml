@@ -2531,6 +2531,9 @@ components:
       properties:
         name: {type: string, description: The name of the property.}
         message: {type: string, description: What is wrong with it.}
+        code: {$ref: '#/components/schemas/RaftConfigReasonCode'}
+        arguments: {$ref: '#/components/schemas/RaftConfigReasonArguments'}
+        hint: {$ref: '#/components/schemas/RaftConfigHint'}
     RaftConfigPartlyChecked:
       type: array
       description: >-
@@ -2981,7 +2984,8 @@ components:
       properties:
         name: {type: string, description: 'The property name. `*` stands for one segment, `[*]` for any index.'}
         type: {type: string, description: The Java type.}
-        allowed: {type: string, description: Which values are allowed.}
+        allowed: {type: string, description: 'Which values are allowed, in English. `valueType` says the same as data.'}
+        valueType: {$ref: '#/components/schemas/RaftConfigValueType'}
         optional: {type: boolean, description: Whether an empty value is allowed.}
         effect: {type: string, enum: [live, restart, unused], description: When this injection point or mapping uses a change.}
         declaredBy:
@@ -2992,7 +2996,32 @@ components:
         secret: {type: boolean, description: Whether the property is a secret.}
         otherName: {type: boolean, description: 'Only present if true: it is one of several names of a setting, and not the usual one.'}
         constraints: {type: array, description: 'Constraints of Bean Validation, such as `@Max(value=100)`.', items: {type: string}}
+        constraintDetails: {type: array, description: The same as data., items: {$ref: '#/components/schemas/RaftConfigConstraint'}}
         values: {type: array, description: All allowed values; only for an enum or a boolean., items: {type: string}}
+    RaftConfigValueType:
+      type: object
+      description: The values of a type. A declaration lacks it if its application runs an earlier version. Later versions may add kinds.
+      required: [kind]
+      properties:
+        kind:
+          type: string
+          enum: [integer, number, boolean, character, text, host, class, duration, size, milliseconds, flag, schedule, enum, converted,
+            custom, list, map]
+        min: {type: string, description: 'With `integer`, if the type is smaller than `long`: the least value.'}
+        max: {type: string, description: 'With `min`: the greatest value.'}
+        default: {type: string, description: 'With `schedule`: the one that applies without a value.'}
+        values: {type: string, description: 'With `enum`: up to 50 constants, separated by commas.'}
+        more: {type: string, description: 'With `enum`: `true` if it has more constants.'}
+        to: {type: string, description: 'With `converted`: the class to which the application converts the text.'}
+        converter: {type: string, description: 'With `custom`: the class of the declared converter.'}
+        element: {$ref: '#/components/schemas/RaftConfigValueType'}
+    RaftConfigConstraint:
+      type: object
+      description: A constraint of Bean Validation.
+      required: [name]
+      properties:
+        name: {type: string, description: 'The simple name of the annotation, such as `Size`.'}
+        attributes: {type: object, description: 'Those that are set, each as a string, such as `{"max": "40"}`. Missing if there are none.'}
     RaftConfigEffectiveList:
       type: object
       required: [nodeId, revision, properties]
@@ -3328,7 +3357,12 @@ components:
           items:
             type: object
             required: [name, reason]
-            properties: {name: {type: string}, reason: {type: string, description: 'Why it was left out, and what to do.'}}
+            properties:
+              name: {type: string}
+              reason: {type: string, description: Why it was left out.}
+              code: {$ref: '#/components/schemas/RaftConfigReasonCode'}
+              arguments: {$ref: '#/components/schemas/RaftConfigReasonArguments'}
+              hint: {$ref: '#/components/schemas/RaftConfigHint'}
         drift: {$ref: '#/components/schemas/RaftConfigDrift'}
         confirmed:
           type: array
@@ -3621,6 +3655,144 @@ components:
       properties:
         field: {type: string, description: 'A parameter, header, body field or property.'}
         message: {type: string, description: 'What is wrong, or what is allowed.'}
+        code: {$ref: '#/components/schemas/RaftConfigReasonCode'}
+        arguments: {$ref: '#/components/schemas/RaftConfigReasonArguments'}
+        hint: {$ref: '#/components/schemas/RaftConfigHint'}
+    RaftConfigHint:
+      type: string
+      description: A way out in terms of this API, such as a parameter. Missing if the message says all.
+    RaftConfigReasonArguments:
+      type: object
+      description: The arguments of the code.
+    RaftConfigReasonCode:
+      type: string
+      description: |-
+        Identifies a reason. Codes and their arguments never change, but messages and hints may. Later versions add codes: show the message
+        if you don't know one. Nodes of earlier versions send no codes.
+
+        Arguments are strings, except `expected` and `constraint`. Those with `?` may be missing. `names`, `applications` and `values` are
+        lists for people, and may be shortened. No argument has the value of a property.
+
+        | code | arguments | meaning |
+        | --- | --- | --- |
+        | `unspecified` | | A node of an earlier version has given the reason, without a code. |
+        | `invalid-input` | | A parameter, a header or the body has the wrong form. |
+        | `not-possible` | | The parts of the request can't be combined, or this node can't do what they ask for. |
+        | `name-empty` | | The name is empty. |
+        | `name-too-long` | `max` | The name has more than `max` bytes. |
+        | `name-syntax` | `position` | The character of the name at `position`, counted from 1, is not allowed. |
+        | `name-needs-quotes` | `name` | The category of a log level needs quotes, as in `name`. |
+        | `name-reserved` | `name` | The store uses this name for a plan or a proposal of `name`. |
+        | `name-of-proposal` | | The name belongs to a proposal. |
+        | `protected` | | `names.protected` has the name. |
+        | `protected-setting` | | The name is a setting of Quarkus that the schema does not list. |
+        | `protected-unless-opened` | | Another application may open this setting, but `followers.settings` is not set. |
+        | `protected-for-others` | | The name is a setting of another application, and `followers.settings` is not set. |
+        | `protected-by-reference` | `setting`, `name` | The security setting `setting` refers to `name`. |
+        | `fixed-by-build` | | The build has fixed the setting. |
+        | `needs-application` | | The setting can't be shared between applications. |
+        | `misspelled-setting` | `didYouMean` | The schema lacks the setting, but has a similar one. |
+        | `no-such-component` | | The application has no such client, pool, cache or method. |
+        | `unconfirmed-setting` | | No running instance has confirmed that its application opens the setting. |
+        | `unmapped-name` | `prefix`, `declaredBy`, `didYouMean`? | The mapping with this `prefix` has no such property. |
+        | `unknown-name` | `application`, `didYouMean`? | The name is protected in `application`, or missing in its mapping. |
+        | `unused-name` | | No application is known to use the name, and the import rejects such names. |
+        | `wrong-type` | `allowed`, `declaredBy`, `type`, `expected`? | The value does not convert to `type`. `expected` is a `ValueType`, and `allowed` describes it in English. |
+        | `value-empty` | `allowed`, `declaredBy`, `type`, `expected`? | The value is empty, but required. The arguments are those of `wrong-type`. |
+        | `constraint-violated` | `declaredBy`, `constraint`?, `explanation`? | The value violates `constraint`, a `Constraint`. `explanation` is its own message, if that can't contain the value. |
+        | `type-not-loadable` | `type`, `declaredBy` | The application can't load the declared type. |
+        | `invalid-value` | | An extension rejects the value, for instance that of a flag or of an HTTP header. |
+        | `invalid-log-level` | `values` | The value is not a log level. |
+        | `value-encrypted` | | The value has the form in which the store keeps secrets. |
+        | `value-has-expression` | | The value has an expression. |
+        | `not-unicode` | | The text has half of a surrogate pair. |
+        | `value-too-large` | `name`, `size`, `max`, `setting` | The value of `name` has more than `max` bytes. |
+        | `limit-exceeded` | `max`, `setting` | A name or the whole write is larger than `setting` allows. |
+        | `flag-type-changed` | `name` | The value would turn the flag `name` into a boolean one. |
+        | `same-flag` | `name` | The flag is stored as `name` already. |
+        | `required-to-start` | `declaredBy` | The application could not start without the property. |
+        | `group-incomplete` | `declaredBy` | A mapping would lack this required part. |
+        | `prevents-start` | | The application could not start after the write. |
+        | `same-setting` | `name` | The setting is stored as `name` already. |
+        | `rejected-by-application` | | A running application rejects the write, and the caller may not learn why. |
+        | `rejected-by-member` | | A member does not allow this write of a follower, or has an earlier version and gives no code. |
+        | `unchecked` | `applications` | These applications have not checked the values. |
+        | `must-be-secret` | | An application declares a secret, but the store would show the value. |
+        | `secret-compared` | | The write compares the value of a secret. |
+        | `secret-exists` | `name`? | The write would overwrite a secret without a condition. |
+        | `secret-rolled-back` | `name` | The rollback would restore a secret without a condition. |
+        | `secret-needs-key` | | The members have no key for secrets. |
+        | `key-unavailable` | | This node can't encrypt or decrypt a secret that the write needs. |
+        | `secret-withheld` | `applications` | The tokens of these applications exclude the shared secret. |
+        | `secret-uncovered` | `name` | After the removal, the application would need the shared secret `name`, which its token excludes. |
+        | `secret-unreadable` | `key`, `applications` | These applications lack the key with the id `key`. |
+        | `no-such-token` | `application`, `id` | The application has no token with this `id`. |
+        | `trial-required` | `setting` | The property must be tried first. |
+        | `trial-required-later` | `setting` | The property must be tried first, but the change begins later. |
+        | `trial-needs-restart` | | No instance can try the value. |
+        | `trial-objected` | `instance`? | The trial has failed on `instance`. |
+        | `trial-unjudged` | | Nothing has used the values during the trial. |
+        | `needs-trial` | | The parameter only applies to a trial. |
+        | `comment-required` | `skipped` | A write needs a comment if it skips `trial` or `approval`. |
+        | `approval-with-compare` | | The changes need an approval, so the transaction can't have compares. |
+        | `approval-unavailable` | | The change needs an approval, but the cluster can't store proposals yet. |
+        | `own-proposal` | `revision`, `author` | The caller is the author of the proposal. |
+        | `proposal-outdated` | `revision` | The proposal has ended, or one of its properties was written since. |
+        | `invalid-time` | | The begin or the end of the change is too early or too late. |
+        | `end-planned` | `at` | The value ends at `at`, so no other change can be planned. |
+        | `idempotency-key-reused` | | Another write has used the idempotency key. |
+        | `partly-importable` | | Beside `violations`: the import would succeed without these properties. |
+        | `import-needs-revision` | | The import has no condition. |
+        | `too-many-removals` | `max`, `count`, `names` | The import would remove more than `max` properties. |
+        | `drift` | `names` | The import would overwrite what others have changed. |
+        | `file-syntax` | `line`? | The file or body can't be read, at `line` if that is known. |
+        | `file-encoding` | `line`? | The file is not in UTF-8, from `line` on if that is known. |
+        | `file-empty` | | The file has no property with a value. |
+        | `file-is-flagd` | | The file is a flagd file, but was not sent as one. |
+        | `file-looks-like-yaml` | | The file was sent as `.properties`, but looks like YAML. |
+        | `file-not-configuration` | | The file is something else, such as an error page. |
+        | `file-looks-like-json` | | The file was sent as `.properties`, but looks like JSON. |
+        | `file-is-listing` | | The file is a response of this API, and not an export. |
+        | `file-for-other-profiles` | `profiles` | The file has no property for `profiles`. |
+        | `file-for-some-profiles` | | A replace would remove the properties of the profiles that the file lacks. |
+        | `profile-required` | `profiles`, `names` | Running instances read other values from the file than those for `prod`. |
+        | `nothing-to-import` | | All properties of the file would be skipped. |
+        | `outside-prefix` | `prefix` | The name is not below the prefix of the import. |
+        | `needs-admin` | | Only an administrator may change the property. |
+        | `encrypted-by-other-tool` | | Another tool has encrypted the value. |
+        | `not-a-flag` | | A flag of the file would replace another value. |
+        | `list-in-one-value` | | The file has one element of a list that is stored as one value. |
+        | `secret-in-changed-list` | | The file changes a list, and has no value for this secret in it. |
+        | `list-not-importable` | | Another property of its list is skipped. |
+        | `list-drifted` | | Somebody else has changed its list. |
+        | `belongs-to-skipped` | `name` | It belongs together with `name`, which is missing or skipped. |
+        | `replaces-skipped` | `name` | It would take the place of `name`, which is skipped. |
+        | `kept-for-expression` | `name` | It is not removed, because the expression of `name` refers to it. |
+
+        Any code can also have these arguments:
+
+        | argument | meaning |
+        | --- | --- |
+        | `application` | Another application has given the reason. |
+        | `build` | The build of that application, if several run. |
+        | `dependent` | The reason concerns this other property, whose value the write changes. |
+        | `afterPlannedEnd` | `true`: the reason concerns the time after the planned end of a temporary value. |
+        | `forwarded` | `true`: this node is a follower, and a member has given the reason. The `field` of a violation is then `write`. |
+        | `property` | With `forwarded`: what the member has rejected. |
+      enum: [unspecified, invalid-input, not-possible, name-empty, name-too-long, name-syntax, name-needs-quotes, name-reserved,
+        name-of-proposal, protected, protected-setting, protected-unless-opened, protected-for-others, protected-by-reference,
+        fixed-by-build, needs-application, misspelled-setting, no-such-component, unconfirmed-setting, unmapped-name, unknown-name,
+        unused-name, wrong-type, value-empty, constraint-violated, type-not-loadable, invalid-value, invalid-log-level, value-encrypted,
+        value-has-expression, not-unicode, value-too-large, limit-exceeded, flag-type-changed, same-flag, required-to-start,
+        group-incomplete, prevents-start, same-setting, rejected-by-application, rejected-by-member, unchecked, must-be-secret,
+        secret-compared, secret-exists, secret-rolled-back, secret-needs-key, key-unavailable, secret-withheld, secret-uncovered,
+        secret-unreadable, no-such-token, trial-required, trial-required-later, trial-needs-restart, trial-objected, trial-unjudged,
+        needs-trial, comment-required, approval-with-compare, approval-unavailable, own-proposal, proposal-outdated, invalid-time,
+        end-planned, idempotency-key-reused, partly-importable, import-needs-revision, too-many-removals, drift, file-syntax, file-encoding,
+        file-empty, file-is-flagd, file-looks-like-yaml, file-not-configuration, file-looks-like-json, file-is-listing,
+        file-for-other-profiles, file-for-some-profiles, profile-required, nothing-to-import, outside-prefix, needs-admin,
+        encrypted-by-other-tool, not-a-flag, list-in-one-value, secret-in-changed-list, list-not-importable, list-drifted,
+        belongs-to-skipped, replaces-skipped, kept-for-expression]
     RaftConfigProblem:
       type: object
       description: An error (RFC 9457). It never has the value of a property.
@@ -3639,7 +3811,15 @@ components:
             urn:raft-config:problem:outcome-unknown, urn:raft-config:problem:store-full, urn:raft-config:problem:unchecked]
         title: {type: string}
         status: {type: integer, description: The HTTP status.}
-        detail: {type: string, description: An explanation for people.}
+        detail: {type: string, description: 'An explanation for people: the messages, each with its hint.'}
+        message: {type: string, description: 'With `code`: what is wrong.'}
+        code:
+          type: string
+          description: >-
+            A [reason code](#reasoncode), or the name in `type` if there is no more specific one. A problem with `violations` has none,
+            or `partly-importable`.
+        arguments: {$ref: '#/components/schemas/RaftConfigReasonArguments'}
+        hint: {$ref: '#/components/schemas/RaftConfigHint'}
         violations:
           type: array
           description: With `invalid-request` and `refused`.

@@ -57,6 +57,7 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkus.runtime.annotations.StaticInitSafe;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.response.ValidatableResponse;
@@ -119,7 +120,7 @@ class SchemaApiTest {
         await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(((RaftNode) node)
                 .checkForFollower(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, changes), true, 60_000).toCompletableFuture().get())
                 .satisfies(checked -> assertThat(checked.unchecked()).isEmpty())
-                .satisfies(checked -> assertThat(checked.violations()).extracting(Refused.Violation::name)
+                .satisfies(checked -> assertThat(checked.violations()).extracting(CodedViolation::name)
                         .containsExactlyInAnyOrder("prices.count", "%test.prices.percent")));
     }
 
@@ -169,6 +170,30 @@ class SchemaApiTest {
         // then nothing was written
         assertThat(store.snapshot().revision()).isEqualTo(revision);
         when().get(ONE, name).then().statusCode(404);
+    }
+
+    @Test
+    void aViolationHasACodeAndArguments() {
+        given().contentType("text/plain").body("101").put(ONE, "prices.percent").then().statusCode(422)
+                .body("violations[0].code", equalTo("constraint-violated"))
+                .body("violations[0].arguments", equalTo(Map.of("declaredBy", HERE + "Prices#percent",
+                        "constraint", Map.of("name", "Max", "attributes", Map.of("value", "100")),
+                        "explanation", "must be less than or equal to 100")));
+        given().contentType("text/plain").body("soon").put(ONE, "prices.pause").then().statusCode(422)
+                .body("violations[0].code", equalTo("wrong-type"))
+                .body("violations[0].arguments.expected", equalTo(Map.of("kind", "duration")));
+    }
+
+    @Test
+    void aProblemHasItsWayOutInTheHintAndTheDetailButNotInTheMessage() {
+        String message = "An import must name the revision that the file is based on";
+        String hint = "Send the ETag of the export or of GET /properties as If-Match";
+        given().contentType("text/plain").body("nobody.asks=1").post(API + "import").then().statusCode(428)
+                .body("code", equalTo("import-needs-revision")).body("message", equalTo(message))
+                .body("hint", equalTo(hint)).body("detail", equalTo(message + ". " + hint));
+
+        // and without a more specific code, it has that of its type
+        when().get(ONE, "nobody.has").then().statusCode(404).body("code", equalTo("not-found"));
     }
 
     private static void refused(ValidatableResponse response, String name, String declaredBy, String rule) {
@@ -258,6 +283,10 @@ class SchemaApiTest {
                 .body("declarations.name", not(hasItem(startsWith("quarkus."))))
                 .body("declarations.find { it.name == 'prices.percent' }.type", equalTo("int"))
                 .body("declarations.find { it.name == 'prices.percent' }.constraints", contains("@Max(value=100)"))
+                .body("declarations.find { it.name == 'prices.percent' }.constraintDetails",
+                        contains(Map.of("name", "Max", "attributes", Map.of("value", "100"))))
+                .body("declarations.find { it.name == 'prices.codes' }.valueType", equalTo(Map.of("kind", "list",
+                        "element", Map.of("kind", "integer", "min", "-2147483648", "max", "2147483647"))))
                 .body("declarations.find { it.name == 'prices.percent' }.effect", equalTo("restart"))
                 .body("declarations.find { it.name == 'prices.percent' }.declaredBy", equalTo(HERE + "Prices#percent"))
                 .body("declarations.find { it.name == 'prices.live' }.effect", equalTo("live"))

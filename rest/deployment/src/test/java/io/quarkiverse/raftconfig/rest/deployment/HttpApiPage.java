@@ -212,7 +212,9 @@ final class HttpApiPage {
                 if (schema.getDescription() != null) {
                     page.append('\n').append(schema.getDescription()).append('\n');
                 }
-                body(schema);
+                if (!isCatalogue(schema)) {
+                    body(schema);
+                }
             }
         });
     }
@@ -242,9 +244,15 @@ final class HttpApiPage {
         return schema.getRef() != null && isShown(described) ? "" : text(described.getDescription());
     }
 
-    /** Whether a type has a section of its own: only objects have. */
+    /** Whether a type has a section of its own: objects and catalogues have. */
     private static boolean isShown(Schema schema) {
-        return schema.getProperties() != null || schema.getAllOf() != null || schema.getAdditionalPropertiesSchema() != null;
+        return schema.getProperties() != null || schema.getAllOf() != null || schema.getAdditionalPropertiesSchema() != null
+                || isCatalogue(schema);
+    }
+
+    /** An enumeration whose description has a table of its values. */
+    private static boolean isCatalogue(Schema schema) {
+        return schema.getEnumeration() != null && text(schema.getDescription()).contains("| --- |");
     }
 
     private String with(APIResponse response) {

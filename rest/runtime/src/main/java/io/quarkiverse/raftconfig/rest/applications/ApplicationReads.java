@@ -115,7 +115,8 @@ public record ApplicationReads(Node node, NameRules names) {
                 // A build of an earlier version can't answer.
                 .min(Comparator.comparing(it -> it.profiles().isEmpty()))
                 .orElseThrow(() -> Problem.notFound("No instance of " + (id == null ? "" : "this build of ")
-                        + Checks.printable(application) + " runs. GET /applications lists the running applications"));
+                        + Checks.printable(application) + " runs")
+                        .withHint("GET /applications lists the running applications"));
     }
 
     private Uni<FeedResponse.Checked> ask(Build build, Inquiry inquiry) {

@@ -58,7 +58,7 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
             rules.checkOwnerLimits(caller, application, profiles);
         }
         rules.problemsOfNewToken(application, profiles, Members.requireMember(node).applications().builds())
-                .forEach(it -> call.checks().addViolation(it.name(), it.message()));
+                .forEach(it -> call.checks().addViolation(it.name(), it.reason()));
         String comment = call.checks().comment(body);
         if (comment != null && !PropertyValueRules.isUnicode(comment)) {
             call.checks().addViolation("comment", "must be Unicode text");
@@ -143,7 +143,8 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
         call.throwIfInvalid();
         // Somebody may send the token in place of its id.
         if (!StoredToken.isId(id)) {
-            throw Problem.notFound("This is not the id of a token. GET /applications/" + application + "/tokens lists the ids");
+            throw Problem.notFound("This is not the id of a token")
+                    .withHint("GET /applications/" + application + "/tokens lists the ids");
         }
         return caller.audited("withdraw the token " + id + " of " + application,
                 client.withdrawToken(application, id, caller.name(), timeout.left()))

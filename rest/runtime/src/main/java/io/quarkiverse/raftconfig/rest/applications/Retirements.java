@@ -41,7 +41,7 @@ public record Retirements(Node node, ConfigClient client, WriteResponses writeRe
     public Uni<ResponseBuilder> retire(Call call, String application) {
         ApplicationTokens.requireOwner(call, application, node);
         new TokenRules(client.state().tokens(), settings.profilesOfOwners()).problemsOfRetirement(application)
-                .forEach(it -> call.checks().addViolation(it.name(), it.message()));
+                .forEach(it -> call.checks().addViolation(it.name(), it.reason()));
         WriteRequest request = WriteRequest.of(call, "dryRun", "approval", "comment");
         request.rejectIfNoneMatch(call.checks());
         call.throwIfInvalid();

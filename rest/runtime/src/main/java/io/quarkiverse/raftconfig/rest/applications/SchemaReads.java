@@ -9,8 +9,10 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Description;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.ReasonViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
+import io.quarkiverse.raftconfig.runtime.schema.ConstraintDetails;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.smallrye.mutiny.Uni;
@@ -45,7 +47,12 @@ public record SchemaReads(UsageReporter usageReporter, DeclaredValues values) {
         if (declared.isOtherName()) {
             view.put("otherName", true);
         }
+        if (!declared.valueType().isEmpty()) {
+            view.set("valueType", ReasonViews.nested(declared.valueType()));
+        }
         declared.constraints().forEach(view.putArray("constraints")::add);
+        declared.constraints().stream().map(ConstraintDetails::of).map(ReasonViews::nested)
+                .forEach(view.putArray("constraintDetails")::add);
         EffectViews.addIfAny(view, "values", declared.values());
     }
 }

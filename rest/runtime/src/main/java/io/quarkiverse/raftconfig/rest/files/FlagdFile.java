@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
@@ -58,7 +59,7 @@ public final class FlagdFile {
             return;
         }
         if (isOne) {
-            throw Problem.invalid("body", "is a flagd file. Import it with format=flagd");
+            throw Problem.invalid("body", ReasonCode.FILE_IS_FLAGD.of());
         }
     }
 

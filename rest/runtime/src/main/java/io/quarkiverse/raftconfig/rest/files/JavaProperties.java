@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /** Reads and writes {@code .properties} files as {@link Properties} does, but sorted by name and without the date. */
@@ -40,8 +41,7 @@ final class JavaProperties {
     static void rejectYaml(String text) {
         if (YAML.matcher(text).find() && !EQUALS_SIGN.matcher(text).find()) {
             throw Problem.invalid("body",
-                    "looks like YAML. Send it with Content-Type: application/yaml. If it is a .properties "
-                            + "file, add format=properties to the request");
+                    ReasonCode.FILE_LOOKS_LIKE_YAML.of());
         }
     }
 

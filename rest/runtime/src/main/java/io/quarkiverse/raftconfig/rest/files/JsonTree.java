@@ -26,6 +26,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
@@ -106,8 +107,9 @@ final class JsonTree {
     }
 
     private static Problem invalid(Node node, String problem) {
+        Integer line = node.getStartMark() == null ? null : node.getStartMark().getLine() + 1;
         return Problem.invalid("body",
-                problem + (node.getStartMark() == null ? "" : ": see line " + (node.getStartMark().getLine() + 1)));
+                ReasonCode.FILE_SYNTAX.of(problem + (line == null ? "" : ": see line " + line)).with("line", line));
     }
 
     /** Texts get quotes, so that no version of YAML reads them as something else. */

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
@@ -27,8 +28,6 @@ public final class OtherContent {
     private static final Set<String> ERROR_FIELDS = Set.of("error", "errors", "error_description", "error_uri", "message",
             "detail", "details", "stack", "documentation_url", "code", "status", "statuscode", "title", "type", "instance",
             "path", "timestamp", "request_id", "requestid", "reason");
-    private static final String WAY_OUT = ". If it is configuration, send it as a .properties file with name=value";
-    private static final String CHECK_DOWNLOAD = ". Check the command that has made the file, and use curl with --fail";
 
     private OtherContent() {
     }
@@ -37,13 +36,13 @@ public final class OtherContent {
     public static void rejectText(String text, FileFormat format) {
         Matcher conflict = MERGE_CONFLICT.matcher(text);
         if (MARKUP.matcher(text).lookingAt()) {
-            throw Problem.invalid("body", "is HTML or XML, not configuration" + CHECK_DOWNLOAD);
+            throw Problem.invalid("body", ReasonCode.FILE_NOT_CONFIGURATION.of("is HTML or XML, not configuration"));
         } else if (format == FileFormat.PROPERTIES && JSON.matcher(text).lookingAt()) {
-            throw Problem.invalid("body", "looks like JSON. If it is configuration, send it with Content-Type: "
-                    + "application/json. Otherwise it may be an error response" + CHECK_DOWNLOAD);
+            throw Problem.invalid("body", ReasonCode.FILE_LOOKS_LIKE_JSON.of());
         } else if (format == FileFormat.PROPERTIES && conflict.find()) {
+            long line = text.substring(0, conflict.end()).lines().count();
             throw Problem.invalid("body",
-                    "has a merge conflict in line " + text.substring(0, conflict.end()).lines().count() + ". Resolve it");
+                    ReasonCode.FILE_SYNTAX.of("has a merge conflict in line " + line + ". Resolve it").with("line", line));
         }
     }
 
@@ -55,14 +54,15 @@ public final class OtherContent {
         if (values.values().stream().allMatch(it -> it == null)) {
             return;
         } else if (!(format == FileFormat.PROPERTIES && text.contains("=")) && isError(values, replaces)) {
-            throw Problem.invalid("body", "is an error response, not configuration" + CHECK_DOWNLOAD + WAY_OUT);
+            throw Problem.invalid("body", ReasonCode.FILE_NOT_CONFIGURATION.of("is an error response, not configuration. If it "
+                    + "is configuration, send it as a .properties file with name=value"));
         } else if (format == FileFormat.PROPERTIES && replaces && !PROPERTY.matcher(text).find()) {
-            throw Problem.invalid("body", "is text without a line such as name=value" + CHECK_DOWNLOAD);
+            throw Problem.invalid("body", ReasonCode.FILE_NOT_CONFIGURATION.of("is text without a line such as name=value"));
         } else if (values.containsKey("sops.mac") || values.containsKey("sops_mac")) {
             throw Problem.invalid("body", "is encrypted with SOPS. Decrypt it first");
         } else if ((values.containsKey("revision") && hasList(values, "properties"))
                 || (values.containsKey("name") && hasList(values, "propertySources"))) {
-            throw Problem.invalid("body", "is a response that describes properties. To get a file, use GET /export");
+            throw Problem.invalid("body", ReasonCode.FILE_IS_LISTING.of());
         }
     }
 

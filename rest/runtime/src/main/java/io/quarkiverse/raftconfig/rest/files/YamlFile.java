@@ -21,6 +21,7 @@ import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.nodes.Node;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
@@ -60,8 +61,9 @@ final class YamlFile {
         } catch (MarkedYAMLException e) {
             // Its message quotes the line, which may have a secret.
             Mark mark = e.getProblemMark();
-            throw Problem.invalid("body", "is not valid YAML" + (mark == null ? ""
-                    : ": see line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1) + blank(mark)));
+            throw Problem.invalid("body", ReasonCode.FILE_SYNTAX.of("is not valid YAML" + (mark == null ? ""
+                    : ": see line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1) + blank(mark)))
+                    .with("line", mark == null ? null : mark.getLine() + 1));
         } catch (NumberFormatException e) {
             // From SnakeYAML. Its message quotes the file.
             throw Problem.invalid("body", "is not valid YAML: it has a \\x, \\u or \\U without a hexadecimal number");

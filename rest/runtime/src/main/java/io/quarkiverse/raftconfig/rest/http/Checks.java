@@ -12,18 +12,20 @@ import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** Collects the violations in one request, so that the client gets them together. */
 public final class Checks {
     private static final int VIOLATIONS_MAX = 20;
     private static final Pattern REVISION = Pattern.compile("[0-9]{1,18}");
 
-    private final List<Violation> violations = new ArrayList<>();
+    private final List<CodedViolation> violations = new ArrayList<>();
 
     /** Checks a parameter, a header or a field, and returns it; null if missing. */
     public @Nullable String matching(Pattern form, String field, @Nullable String value, String expected) {
@@ -86,7 +88,7 @@ public final class Checks {
     }
 
     public void name(String field, String name) {
-        String problem = PropertyName.problem(name);
+        CodedReason problem = PropertyName.problem(name);
         if (problem != null) {
             addViolation(field, problem);
         }
@@ -116,9 +118,14 @@ public final class Checks {
         return value.asText();
     }
 
-    /** @throws Problem when the maximum number of violations is reached */
+    /** As the other method, for input of the wrong form. */
     public void addViolation(String field, String message) {
-        violations.add(new Violation(field, message));
+        addViolation(field, ReasonCode.INVALID_INPUT.of(message));
+    }
+
+    /** @throws Problem when the maximum number of violations is reached */
+    public void addViolation(String field, CodedReason reason) {
+        violations.add(reason.at(field));
         if (violations.size() >= VIOLATIONS_MAX) {
             throwIfInvalid();
         }

@@ -20,6 +20,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+
 /**
  * Reads and writes JSON. It does not use the application's mapper, whose settings could change this API, or another one: the
  * classes of a mapper would take half of the time of the first request.
@@ -151,7 +153,8 @@ public final class Json {
     }
 
     private static Problem invalidJson(@Nullable JsonLocation where) {
-        return Problem.invalid("body", "is not valid JSON, or has a name twice: see "
-                + (where == null ? "its end" : "line " + where.getLineNr() + ", column " + where.getColumnNr()));
+        return Problem.invalid("body", ReasonCode.FILE_SYNTAX.of("is not valid JSON, or has a name twice: see "
+                + (where == null ? "its end" : "line " + where.getLineNr() + ", column " + where.getColumnNr()))
+                .with("line", where == null ? null : where.getLineNr()));
     }
 }

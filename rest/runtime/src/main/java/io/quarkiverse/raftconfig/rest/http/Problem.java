@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest.http;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -16,17 +17,19 @@ import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.TrialFailed;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.writes.ChangedByOthers;
 import io.quarkiverse.raftconfig.writes.RejectedWrite;
 
 /** An error response (RFC 9457). It never has the value of a property. */
 public final class Problem extends RuntimeException {
-    public static final String SKIP_HINT = "To import the other properties, add skip=refused to the request";
 
     static final String MEDIA_TYPE = "application/problem+json";
 
@@ -47,26 +50,45 @@ public final class Problem extends RuntimeException {
         super(detail, null, false, false);
         this.status = status;
         this.body = Json.object().put("type", TYPE_PREFIX + type).put("title", title).put("status", status)
-                .put("detail", detail);
+                .put("detail", detail).put("message", detail).put("code", type);
+        body.putObject("arguments");
     }
 
-    static Problem invalid(List<Violation> violations) {
+    /** Replaces the general reason that the type gives. */
+    public Problem because(CodedReason reason) {
+        body.put("detail", reason.messageWith(HttpHints.of(reason)));
+        ReasonViews.add(body, "message", reason);
+        return this;
+    }
+
+    /** Adds a way out to the general reason that the type gives. */
+    public Problem withHint(String hint) {
+        body.put("detail", body.get("message").textValue() + ". " + hint).put("hint", hint);
+        return this;
+    }
+
+    static Problem invalid(List<CodedViolation> violations) {
         return violated(400, "invalid-request", "Invalid request", violations);
     }
 
     public static Problem invalid(String field, String message) {
-        return invalid(List.of(new Violation(field, message)));
+        return invalid(field, ReasonCode.INVALID_INPUT.of(message));
+    }
+
+    public static Problem invalid(String field, CodedReason reason) {
+        return invalid(List.of(reason.at(field)));
     }
 
     /** For an import with properties that can't be stored. Some may not even have valid names. */
-    public static Problem notImported(boolean invalidNames, List<Violation> violations) {
+    public static Problem notImported(boolean invalidNames, List<CodedViolation> violations) {
         Problem problem = invalidNames ? invalid(violations) : refused(violations);
-        problem.body.put("detail", problem.body.get("detail").textValue()
-                + ". Nothing was imported. " + SKIP_HINT);
+        String listed = problem.body.get("detail").textValue();
+        problem.because(ReasonCode.PARTLY_IMPORTABLE.of());
+        problem.body.put("detail", listed + ". " + problem.body.get("detail").textValue());
         return problem;
     }
 
-    private static Problem refused(List<Violation> violations) {
+    private static Problem refused(List<CodedViolation> violations) {
         return violated(422, "refused", "The change is not allowed", violations);
     }
 
@@ -141,8 +163,8 @@ public final class Problem extends RuntimeException {
 
     /** A restore has no idempotency key, so only the state shows its outcome. */
     public static Problem ofRestore(Throwable unknown) {
-        return new Problem(504, "outcome-unknown", UNKNOWN, text(unknown)
-                + ". To check, read GET /properties: its revision is that of the backup when the restore is done, and 0 before");
+        return new Problem(504, "outcome-unknown", UNKNOWN, text(unknown)).withHint(
+                "To check, read GET /properties: its revision is that of the backup when the restore is done, and 0 before");
     }
 
     static Problem compacted(long revision, long oldestRevision) {
@@ -170,12 +192,18 @@ public final class Problem extends RuntimeException {
     }
 
     public static Problem of(Throwable failure) {
+        Problem problem = ofType(failure);
+        CodedReason reason = CodedExceptions.reasonOf(failure);
+        return reason == null || problem.body.has("violations") ? problem : problem.because(reason);
+    }
+
+    private static Problem ofType(Throwable failure) {
         if (failure instanceof Problem problem) {
             return problem;
         } else if (failure instanceof RevisionMismatch mismatch) {
             return mismatch(mismatch, text(mismatch));
         } else if (failure instanceof Refused refused) {
-            return refused(refused.violations());
+            return refused(CodedExceptions.violationsOf(refused));
         } else if (failure instanceof RevisionCompacted compacted) {
             return compacted(compacted.revision(), compacted.oldestRevision());
         } else if (failure instanceof LimitExceeded limit) {
@@ -188,7 +216,9 @@ public final class Problem extends RuntimeException {
             return problem;
         } else if (failure instanceof RejectedWrite rejected) {
             return switch (rejected.reason()) {
-                case INVALID -> invalid(rejected.field(), text(failure));
+                case INVALID -> invalid(rejected.field(),
+                        Objects.requireNonNullElse(CodedExceptions.reasonOf(failure),
+                                ReasonCode.INVALID_INPUT.of(text(failure))));
                 case NO_AUTHOR -> secondPerson(text(failure));
                 case NO_CONDITION -> preconditionRequired(text(failure));
                 case NOT_FOUND -> notFound(text(failure));
@@ -199,7 +229,8 @@ public final class Problem extends RuntimeException {
             return new Problem(503, "no-leader", "No leader can be reached", text(failure)).retryLater();
         } else if (failure instanceof OutcomeUnknown) {
             return new Problem(504, "outcome-unknown", UNKNOWN,
-                    text(failure) + ". To get the outcome, repeat the request if it has an Idempotency-Key. "
+                    text(failure))
+                    .withHint("To get the outcome, repeat the request if it has an Idempotency-Key. "
                             + "Otherwise read the current state");
         } else if (failure instanceof RequestFailedException failed) {
             return ofNode(failed);
@@ -219,7 +250,8 @@ public final class Problem extends RuntimeException {
         return switch (failed.kind()) {
             case NO_LEADER -> of(new NoLeader(reason));
             case OUTCOME_UNKNOWN -> new Problem(504, "outcome-unknown", UNKNOWN,
-                    reason + ". GET /members and GET /status show whether it was done");
+                    reason)
+                    .withHint("GET /members and GET /status show whether it was done");
             case STORE_FULL -> of(new LimitExceeded(LimitExceeded.Kind.STORE_FULL, reason));
             case TOO_MANY_REQUESTS -> of(new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, reason));
             case MEMBERSHIP_MISMATCH -> new Problem(412, "revision-mismatch", MISMATCH, reason);
@@ -258,7 +290,7 @@ public final class Problem extends RuntimeException {
         return response;
     }
 
-    public static Problem mismatch(RevisionMismatch mismatch, String detail) {
+    private static Problem mismatch(RevisionMismatch mismatch, String detail) {
         long current = mismatch.currentRevision();
         Problem problem = new Problem(412, "revision-mismatch", MISMATCH, detail);
         problem.body.put("currentRevision", current);
@@ -274,14 +306,17 @@ public final class Problem extends RuntimeException {
         };
     }
 
-    private static Problem violated(int status, String type, String title, List<Violation> violations) {
+    private static Problem violated(int status, String type, String title, List<CodedViolation> violations) {
         int more = violations.size() - DETAILS_MAX;
         Problem problem = new Problem(status, type, title, violations.stream().limit(DETAILS_MAX)
-                .map(it -> it.name() + " " + it.message()).collect(Collectors.joining("; "))
+                .map(it -> it.name() + " " + it.reason().messageWith(HttpHints.of(it.reason())))
+                .collect(Collectors.joining("; "))
                 + (more > 0 ? "; and " + more + " more, in violations" : ""));
+        // Each violation has a reason of its own.
+        problem.body.remove(List.of("message", "code", "arguments"));
         ArrayNode list = problem.body.putArray("violations");
-        for (Violation violation : violations) {
-            list.addObject().put("field", violation.name()).put("message", violation.message());
+        for (CodedViolation violation : violations) {
+            ReasonViews.add(list.addObject().put("field", violation.name()), "message", violation.reason());
         }
         return problem;
     }

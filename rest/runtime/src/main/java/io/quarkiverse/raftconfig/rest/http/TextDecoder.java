@@ -15,10 +15,11 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+
 /** Decodes text from clients. Editors save it in different encodings. */
 public final class TextDecoder {
-    private static final String NAME_ENCODING = "Save it as UTF-8, or name its encoding in Content-Type, such as"
-            + " text/plain;charset=ISO-8859-1";
 
     /** Editors on Windows and PowerShell write this at the beginning of a file. */
     private static final String BYTE_ORDER_MARK = "\ufeff";
@@ -63,7 +64,7 @@ public final class TextDecoder {
             return readWithoutComments(new String(file, declared), invalid, reader);
         }
         if (text.indexOf('\0') >= 0) {
-            throw Problem.invalid("body", "has NUL characters, so it is probably in UTF-16. " + NAME_ENCODING);
+            throw Problem.invalid("body", ReasonCode.FILE_ENCODING.of("has NUL characters, so it is probably in UTF-16"));
         }
         return reader.apply(text);
     }
@@ -93,8 +94,10 @@ public final class TextDecoder {
         String decoded = out.flip().toString();
         if (result.isError()) {
             long line = 1 + decoded.chars().filter(c -> c == '\n').count();
-            throw Problem.invalid("body", "is not valid " + charset.name() + " text: see line " + line + ". "
-                    + (charset.equals(StandardCharsets.UTF_8) ? NAME_ENCODING : "Send it in the encoding that it declares"));
+            String problem = "is not valid " + charset.name() + " text: see line " + line;
+            CodedReason reason = charset.equals(StandardCharsets.UTF_8) ? ReasonCode.FILE_ENCODING.of(problem)
+                    : ReasonCode.FILE_SYNTAX.of(problem + ". Send it in the encoding that it declares");
+            throw Problem.invalid("body", reason.with("line", line));
         }
         return decoded;
     }

@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LimitExceeded;
-import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
@@ -40,15 +42,7 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
  *
  * @param skipped the properties that are left out, and why
  */
-record FileChanges(List<Change> changes, List<Violation> skipped) {
-    private static final String SECRET_OF_CHANGED_LIST = "is a secret without a value in the file, in a list that the file changes, so "
-            + "it could end up in another element. Add its value to the file, or change single properties with PUT";
-    private static final String FOR_ADMINS = "needs the right admin: it concerns logging, the login, or the library of an extension";
-    private static final String PART_OF_TEXT = "is one element of a list that the store has as one value with commas. Add the whole list "
-            + "to the file";
-    private static final String OF_KEPT_LIST = "belongs to a list with other properties that can't be imported, so the whole list is kept "
-            + "as it is";
-    private static final String OF_DRIFTED_LIST = "belongs to a list that somebody else has changed, so the whole list is kept";
+record FileChanges(List<Change> changes, List<CodedViolation> skipped) {
 
     /**
      * @param now the properties of the store
@@ -58,15 +52,15 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
      * @throws LimitExceeded in the same case, if a name or value is too large
      */
     static FileChanges of(PropertyFiles.Import file, ConfigTable now, WriteValidator validator,
-            Function<Change, @Nullable String> obstacle, Function<List<Change>, Set<String>> drifted) {
+            Function<Change, @Nullable CodedReason> obstacle, Function<List<Change>, Set<String>> drifted) {
         FileSecrets secrets = new FileSecrets(now, validator.names(), file.values());
         SortedMap<String, @Nullable String> values = secrets.withoutPlaceholders(file.values());
         ImportOptions options = file.options();
         Rights rights = file.request().caller().rights();
-        Map<Change, String> refused = new LinkedHashMap<>();
+        Map<Change, CodedReason> refused = new LinkedHashMap<>();
         // They are not compared with the store: the caller may have no right to read them.
         values.keySet().stream().filter(it -> !options.covers(it) && values.get(it) != null)
-                .forEach(it -> refused.put(removal(it), "is not below the prefix " + Checks.printable(options.prefix())));
+                .forEach(it -> refused.put(removal(it), ReasonCode.OUTSIDE_PREFIX.of(Checks.printable(options.prefix()))));
         values.keySet().removeIf(it -> !options.covers(it));
 
         FileLists lists = new FileLists(values, now, secrets);
@@ -78,7 +72,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         if (options.keepsSecrets()) {
             secrets.removeStored(differences);
         }
-        List<Violation> reasons = leaveOutDrift(drifted.apply(differences), differences);
+        List<CodedViolation> reasons = leaveOutDrift(drifted.apply(differences), differences);
 
         Set<String> parts = new TreeSet<>(options.replaces() ? List.of() : lists.partsOfTexts());
         List<Change> changes = new ArrayList<>();
@@ -88,14 +82,15 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
             if (value == null) {
                 add(change, obstacle.apply(change), removals, refused);
             } else if (!parts.contains(change.name())) {
-                String problem = rights.needAdminFor(change.name()) ? FOR_ADMINS
-                        : secrets.isEncrypted(change.name(), value) ? FileSecrets.ENCRYPTED : validator.problem(change);
+                CodedReason problem = rights.needAdminFor(change.name()) ? ReasonCode.NEEDS_ADMIN.of()
+                        : secrets.isEncrypted(change.name(), value) ? ReasonCode.ENCRYPTED_BY_OTHER_TOOL.of()
+                                : validator.problem(change);
                 add(change, problem == null ? obstacle.apply(change) : problem, changes, refused);
             }
         }
-        parts.forEach(it -> refused.put(removal(it), PART_OF_TEXT));
+        parts.forEach(it -> refused.put(removal(it), ReasonCode.LIST_IN_ONE_VALUE.of()));
         lists.unclearSecrets(Stream.concat(changes.stream(), removals.stream()).map(Change::name).toList())
-                .forEach(it -> refused.put(removal(it), SECRET_OF_CHANGED_LIST));
+                .forEach(it -> refused.put(removal(it), ReasonCode.SECRET_IN_CHANGED_LIST.of()));
         FileChanges found = withWholeLists(changes, removals, refused, options, validator);
         reasons.addAll(found.skipped);
         return new FileChanges(found.changes, reasons);
@@ -112,19 +107,20 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
     }
 
     /** Removes the names {@code drifted} from {@code differences}, with the rest of their lists. Returns that rest. */
-    private static List<Violation> leaveOutDrift(Set<String> drifted, List<Change> differences) {
+    private static List<CodedViolation> leaveOutDrift(Set<String> drifted, List<Change> differences) {
         Set<String> roots = drifted.stream().map(it -> ParsedName.of(it).root()).collect(Collectors.toSet());
         differences.removeIf(it -> drifted.contains(it.name()));
-        List<Violation> reasons = new ArrayList<>();
-        leaveOut(differences.stream().filter(it -> roots.contains(ParsedName.of(it.name()).root())).toList(), OF_DRIFTED_LIST,
+        List<CodedViolation> reasons = new ArrayList<>();
+        leaveOut(differences.stream().filter(it -> roots.contains(ParsedName.of(it.name()).root())).toList(),
+                ReasonCode.LIST_DRIFTED.of(),
                 differences, reasons);
         return reasons;
     }
 
-    private static FileChanges withWholeLists(List<Change> changes, List<Change> removals, Map<Change, String> refused,
+    private static FileChanges withWholeLists(List<Change> changes, List<Change> removals, Map<Change, CodedReason> refused,
             ImportOptions options, WriteValidator validator) {
-        List<Violation> reasons = new ArrayList<>();
-        refused.forEach((change, problem) -> reasons.add(new Violation(Checks.printable(change.name()), problem)));
+        List<CodedViolation> reasons = new ArrayList<>();
+        refused.forEach((change, problem) -> reasons.add(new CodedViolation(Checks.printable(change.name()), problem)));
         if (!refused.isEmpty() && !options.skipsRefused()) {
             throw notImported(refused.keySet(), reasons, validator);
         }
@@ -132,7 +128,8 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         Set<String> kept = new HashSet<>();
         refused.keySet().forEach(it -> kept.addAll(ParsedName.of(it.name()).listsAround()));
         changes.stream().filter(it -> isOf(kept, it.name()))
-                .forEach(it -> reasons.add(new Violation(Checks.printable(it.name()), OF_KEPT_LIST)));
+                .forEach(it -> reasons
+                        .add(new CodedViolation(Checks.printable(it.name()), ReasonCode.LIST_NOT_IMPORTABLE.of())));
         changes.removeIf(it -> isOf(kept, it.name()));
         removals.stream().filter(it -> !kept.contains(it.name()) && !isOf(kept, it.name())).forEach(changes::add);
         return new FileChanges(changes, reasons);
@@ -146,30 +143,30 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         ApplicationChecks values = client.validator().values();
         Writer writer = client.writer();
         List<Change> whole = new ArrayList<>(changes);
-        List<Violation> reasons = new ArrayList<>(skipped);
+        List<CodedViolation> reasons = new ArrayList<>(skipped);
         skipped.forEach(
                 it -> leaveOutWith(it.name(), values.elementAround(it.name()), !usageAnalyzer.isOfInactiveProfile(it.name()),
                         whole, reasons));
 
-        List<Violation> problems = writer.problemsOfNextStart(whole);
+        List<CodedViolation> problems = writer.problemsOfNextStart(whole);
         while (!problems.isEmpty()) {
             // Several problems may concern one element, which the first of them removes.
             List<Change> present = List.copyOf(whole);
-            for (Violation problem : problems) {
+            for (CodedViolation problem : problems) {
                 String part = values.elementAround(problem.name());
                 Change cause = below(part, present).isEmpty() ? removalThatCauses(problem, present, writer) : null;
                 if (cause != null) {
                     if (whole.remove(cause)) {
-                        reasons.add(new Violation(Checks.printable(cause.name()), "is kept, because the expression of "
-                                + problem.name() + " refers to it, and the application needs that to start"));
+                        reasons.add(new CodedViolation(Checks.printable(cause.name()),
+                                ReasonCode.KEPT_FOR_EXPRESSION.of(problem.name())));
                     }
                     continue;
                 }
                 while (!part.isEmpty() && below(part, present).isEmpty()) {
                     part = ParsedName.of(part).around();
                 }
-                leaveOut(below(part, whole), "belongs together with " + problem.name() + ", which is missing or can't be "
-                        + "imported", whole, reasons);
+                leaveOut(below(part, whole),
+                        ReasonCode.BELONGS_TO_SKIPPED.of(problem.name(), "is missing or can't be imported"), whole, reasons);
             }
             problems = writer.problemsOfNextStart(whole);
         }
@@ -177,11 +174,11 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
     }
 
     /** By name, why a change must be left out because of the {@code problems} that another application has found. */
-    Map<String, String> causesOf(List<Violation> problems) {
-        Map<String, String> reasons = new HashMap<>();
-        for (Violation problem : problems) {
+    Map<String, CodedReason> causesOf(List<CodedViolation> problems) {
+        Map<String, CodedReason> reasons = new HashMap<>();
+        for (CodedViolation problem : problems) {
             if (changes.stream().anyMatch(it -> it.name().equals(problem.name()))) {
-                reasons.put(problem.name(), problem.message());
+                reasons.put(problem.name(), problem.reason());
                 continue;
             }
             String part = ParsedName.of(problem.name()).withoutProfile();
@@ -190,7 +187,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
             }
             if (!part.isEmpty()) {
                 below(part, changes).forEach(it -> reasons.putIfAbsent(it.name(),
-                        "belongs together with " + problem.name() + ", which " + problem.message()));
+                        ReasonCode.BELONGS_TO_SKIPPED.of(problem.name(), problem.message())));
             }
         }
         return reasons;
@@ -200,7 +197,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
      * For a property that the file does not change: the removal after which its expression refers to nothing; null if the
      * problem has another cause.
      */
-    private static @Nullable Change removalThatCauses(Violation problem, List<Change> changes, Writer writer) {
+    private static @Nullable Change removalThatCauses(CodedViolation problem, List<Change> changes, Writer writer) {
         List<Change> removals = changes.stream().filter(it -> it.value() == null || it.value().isEmpty()).toList();
         IntPredicate causes = count -> writer.problemsOfNextStart(removals.subList(0, count)).contains(problem);
         if (removals.isEmpty() || !causes.test(removals.size())) {
@@ -227,34 +224,34 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
      * @param element that contains it; its name without the profile if there is none
      */
     private static void leaveOutWith(String skipped, String element, boolean isActive, List<Change> changes,
-            List<Violation> reasons) {
+            List<CodedViolation> reasons) {
         String profile = ParsedName.of(skipped).profile();
         String plain = ParsedName.of(skipped).withoutProfile();
         if (!element.equals(plain)) {
             leaveOut(below(element, changes).stream()
                     .filter(it -> isActive || Objects.equals(ParsedName.of(it.name()).profile(), profile)).toList(),
-                    "belongs together with " + skipped + ", which can't be imported", changes, reasons);
+                    ReasonCode.BELONGS_TO_SKIPPED.of(skipped, "can't be imported"), changes, reasons);
         } else if (profile != null && isActive) {
             leaveOut(changes.stream().filter(it -> it.name().equals(plain)).toList(),
-                    "would take the place of " + skipped + ", which is for an active profile and can't be imported",
+                    ReasonCode.REPLACES_SKIPPED.of(skipped),
                     changes, reasons);
         }
     }
 
-    private static void leaveOut(List<Change> some, String reason, List<Change> changes, List<Violation> reasons) {
-        some.forEach(it -> reasons.add(new Violation(Checks.printable(it.name()), reason)));
+    private static void leaveOut(List<Change> some, CodedReason reason, List<Change> changes, List<CodedViolation> reasons) {
+        some.forEach(it -> reasons.add(new CodedViolation(Checks.printable(it.name()), reason)));
         changes.removeAll(new HashSet<>(some));
     }
 
     /** Rejects a file of which no value is left, unless it is <code>{}</code>. A replace would remove all other properties. */
     void requireValues(PropertyFiles.Import file, FileSecrets secrets) {
-        Set<String> leftOut = skipped.stream().map(Violation::name).collect(Collectors.toSet());
+        Set<String> leftOut = skipped.stream().map(CodedViolation::name).collect(Collectors.toSet());
         boolean hasValues = secrets.withoutPlaceholders(file.values()).entrySet().stream()
                 .anyMatch(it -> it.getValue() != null && !leftOut.contains(Checks.printable(it.getKey())));
         // An export of a store that only has secrets has no values either, but it changes nothing.
         if (!hasValues && !file.values().isEmpty() && !(skipped.isEmpty() && changes.isEmpty())) {
-            throw new Refused(Stream.concat(
-                    Stream.of(new Violation("body", "has no property with a value that can be imported. Check the file")),
+            throw CodedExceptions.refused(Stream.concat(
+                    Stream.of(ReasonCode.NOTHING_TO_IMPORT.of().at("body")),
                     skipped.stream()).limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList());
         }
     }
@@ -271,7 +268,8 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         return new Change(name, null, Expectation.none());
     }
 
-    private static void add(Change change, @Nullable String problem, List<Change> possible, Map<Change, String> refused) {
+    private static void add(Change change, @Nullable CodedReason problem, List<Change> possible,
+            Map<Change, CodedReason> refused) {
         if (problem == null) {
             possible.add(change);
         } else {
@@ -279,7 +277,7 @@ record FileChanges(List<Change> changes, List<Violation> skipped) {
         }
     }
 
-    private static Problem notImported(Set<Change> refused, List<Violation> reasons, WriteValidator validator) {
+    private static Problem notImported(Set<Change> refused, List<CodedViolation> reasons, WriteValidator validator) {
         boolean names = refused.stream().anyMatch(it -> PropertyName.problem(it.name()) != null);
         if (!names) {
             validator.checkSizesOfImport(refused.stream());

@@ -29,9 +29,6 @@ import io.quarkiverse.raftconfig.writes.WriteValidator;
  */
 record FileSecrets(ConfigTable now, NameRules names, Map<String, @Nullable String> file) {
 
-    static final String ENCRYPTED = "is encrypted by another tool, so the application could not use it. Decrypt the file first. "
-            + "To store the text unchanged, use PUT";
-
     /** Nothing, asterisks, or these in quotes, which a {@code .properties} file takes for a part of the value. */
     private static final Pattern PLACEHOLDER = Pattern.compile("\\s*([\"']?)(\\*{3,})?\\1\\s*");
 

@@ -17,6 +17,9 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rest.http.ReasonViews;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
@@ -46,7 +49,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
      * @param rejected by name, why another application rejects a change
      */
     static ImportDraft of(PropertyFiles.Import file, ClientVisibleState state, long revision, ConfigClient client,
-            PropertyUsageAnalyzer usageAnalyzer, Map<String, String> rejected) {
+            PropertyUsageAnalyzer usageAnalyzer, Map<String, CodedReason> rejected) {
         ImportOptions options = file.options();
         WriteValidator validator = client.validator();
         // As in an export, so temporary values count as different only if the file changes what stays after them.
@@ -58,13 +61,13 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
 
         boolean overwrites = !options.keepsDrift() && options.limits().source() == null;
         List<ImportDrift> kept = new ArrayList<>();
-        Function<Change, @Nullable String> untried = untried(file, state, validator);
+        Function<Change, @Nullable CodedReason> untried = untried(file, state, validator);
         FlagChecks flags = new FlagChecks(validator, table,
                 name -> options.replaces() && options.covers(name) && !file.values().containsKey(name));
-        Function<Change, @Nullable String> obstacle = it -> {
+        Function<Change, @Nullable CodedReason> obstacle = it -> {
             boolean replacesOther = options.isOfFlags() && flags.storedFlag(it.name()) == null
                     && table.get(it.name()).filter(stored -> !stored.value().isEmpty()).isPresent();
-            String ofFlag = replacesOther ? "has a value that is not a flag. Remove it first" : flags.problem(it);
+            CodedReason ofFlag = replacesOther ? ReasonCode.NOT_A_FLAG.of() : flags.problem(it);
             return ofFlag != null ? ofFlag : rejected.getOrDefault(it.name(), untried.apply(it));
         };
         FileChanges possible = FileChanges.of(file, table, validator, obstacle, differences -> {
@@ -98,7 +101,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
     }
 
     /** A dry run ignores that a change needs a trial, unless it is to show what is left out. */
-    private static Function<Change, @Nullable String> untried(PropertyFiles.Import file, ClientVisibleState state,
+    private static Function<Change, @Nullable CodedReason> untried(PropertyFiles.Import file, ClientVisibleState state,
             WriteValidator validator) {
         WriteRequest request = file.request();
         Write empty = request.write(ImportWrite.KIND, request.transaction(null, List.of()));
@@ -125,7 +128,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
     ObjectNode addTo(ObjectNode view) {
         if (file.options().skipsRefused() || !found.skipped().isEmpty()) {
             ArrayNode skipped = view.putArray("skipped");
-            found.skipped().forEach(it -> skipped.addObject().put("name", it.name()).put("reason", it.message()));
+            found.skipped().forEach(it -> ReasonViews.add(skipped.addObject().put("name", it.name()), "reason", it.reason()));
         }
         if (file.options().source() != null) {
             Views.addDrift(view, drift);

@@ -9,6 +9,7 @@ import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
@@ -69,7 +70,8 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
             checks.limited("comment", comment, COMMENT_LENGTH_MAX);
         } else if (request.skipsTrial() || request.skipsApproval()) {
             // Otherwise the mark would pass for a reason.
-            checks.addViolation("comment", "is required with trial=none and approval=none");
+            checks.addViolation("comment", ReasonCode.COMMENT_REQUIRED
+                    .of(request.skipsTrial() ? "trial" : "approval", "why the import can't wait"));
         }
         return new ImportSource(name, commit, prefix);
     }

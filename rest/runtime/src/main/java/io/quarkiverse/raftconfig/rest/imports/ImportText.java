@@ -17,10 +17,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.Call;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
-import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 
@@ -76,7 +76,7 @@ public final class ImportText {
     private static String summary(JsonNode body, int count) {
         String changes = count == 0 ? "no changes" : count == 1 ? "1 change" : count + " changes";
         if (body.has("violations")) {
-            boolean canSkip = body.path("detail").asText().endsWith(Problem.SKIP_HINT);
+            boolean canSkip = body.path("code").asText().equals(ReasonCode.PARTLY_IMPORTABLE.id());
             return "Nothing was imported." + (canSkip ? " To import the other properties, add skip=refused." : "");
         } else if (body.has("title")) {
             return body.path("title").asText() + ". " + body.path("detail").asText() + ".";
@@ -170,7 +170,7 @@ public final class ImportText {
     /** Most lines of an application's file may have the same reason. */
     private void addByReason(String heading, JsonNode entries, String nameField, String reasonField) {
         Map<String, List<String>> names = new LinkedHashMap<>();
-        entries.forEach(it -> names.computeIfAbsent(it.path(reasonField).asText(), reason -> new ArrayList<>())
+        entries.forEach(it -> names.computeIfAbsent(withHint(it.path(reasonField).asText(), it), reason -> new ArrayList<>())
                 .add(it.path(nameField).asText()));
         if (!names.isEmpty()) {
             lines.add("");
@@ -184,6 +184,10 @@ public final class ImportText {
                 all.forEach(name -> lines.add("!   " + name));
             }
         });
+    }
+
+    private static String withHint(String message, JsonNode entry) {
+        return entry.has("hint") ? message + (message.endsWith("?") ? " " : ". ") + entry.path("hint").asText() : message;
     }
 
     private String joined() {

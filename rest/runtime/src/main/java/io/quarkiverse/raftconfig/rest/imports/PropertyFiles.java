@@ -38,6 +38,9 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.access.Selection;
@@ -224,17 +227,15 @@ public final class PropertyFiles {
         }
         boolean hasProperties = values.entrySet().stream().anyMatch(it -> it.getValue() != null || isSecret.test(it.getKey()));
         if (values.isEmpty() && !inFile.isEmpty()) {
-            throw Problem.invalid("body", "has only properties for other profiles than "
-                    + String.join(",", options.application().profiles()) + ". Check the parameter profile");
+            throw Problem.invalid("body",
+                    ReasonCode.FILE_FOR_OTHER_PROFILES.of(String.join(",", options.application().profiles())));
         } else if (!hasProperties && !file.isEmptyOnPurpose()) {
-            throw Problem.invalid("body", (text.isEmpty() ? "is empty" : "has no properties with a value")
-                    + ". Check the file name: curl may send an empty body if the file does not exist. To import an empty file on "
-                    + "purpose, send {} as JSON or YAML");
+            throw Problem.invalid("body",
+                    ReasonCode.FILE_EMPTY.of(text.isEmpty() ? "is empty" : "has no properties with a value"));
         }
         OtherContent.rejectValues(inFile, text, format, options.replaces());
         if (options.replaces() && file.isOnlyForProfiles() && !options.prefix().startsWith("%")) {
-            throw Problem.invalid("body", "is only for some profiles of Spring, so mode=replace would remove the properties of "
-                    + "all others. Import it with mode=merge, or with a prefix such as %dev.");
+            throw Problem.invalid("body", ReasonCode.FILE_FOR_SOME_PROFILES.of());
         }
         return values;
     }
@@ -254,10 +255,8 @@ public final class PropertyFiles {
                 .map(it -> ParsedName.of(it).withoutProfile()).toList();
         if (!different.isEmpty()) {
             String profiles = Checks.printable(String.join(",", asRead.profiles()));
-            throw Problem.invalid("profile", "is required, because running instances have the profile " + profiles
-                    + ". They read other values from this file than those for prod: "
-                    + PropertyName.shortened(different, it -> it)
-                    + ". Add profile=" + profiles + ", or profile=prod if you want the values for prod");
+            throw Problem.invalid("profile",
+                    ReasonCode.PROFILE_REQUIRED.of(profiles, PropertyName.shortened(different, it -> it)));
         }
     }
 
@@ -296,7 +295,7 @@ public final class PropertyFiles {
      *
      * @param rejected the reasons so far, by name
      */
-    private Uni<ImportDraft> draft(Import file, ClientVisibleState state, long revision, Map<String, String> rejected) {
+    private Uni<ImportDraft> draft(Import file, ClientVisibleState state, long revision, Map<String, CodedReason> rejected) {
         WriteRequest request = file.request();
         ImportDraft draft = request.caller().auditRejection(
                 "import " + PropertyName.shortened(file.values().keySet(), name -> name), request.isDryRun(),
@@ -307,7 +306,7 @@ public final class PropertyFiles {
             return Uni.createFrom().item(draft);
         }
         return client.writer().problemsOfOtherApplications(draft.write()).flatMap(problems -> {
-            Map<String, String> more = draft.found().causesOf(problems);
+            Map<String, CodedReason> more = draft.found().causesOf(problems);
             more.putAll(rejected);
             return more.size() == rejected.size() ? Uni.createFrom().item(draft) : draft(file, state, revision, more);
         });
@@ -319,7 +318,7 @@ public final class PropertyFiles {
         return client.write(draft.write().with(Write.Option.AFTER_READ))
                 .onFailure(it -> it instanceof Refused && !file.options().skipsRefused()
                         && found.withoutHalves(client, usageAnalyzer).changes().size() < found.changes().size())
-                .transform(refused -> Problem.notImported(false, ((Refused) refused).violations()))
+                .transform(refused -> Problem.notImported(false, CodedExceptions.violationsOf(refused)))
                 .flatMap(completed -> response(completed, draft));
     }
 

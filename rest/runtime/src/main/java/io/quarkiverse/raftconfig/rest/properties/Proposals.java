@@ -24,6 +24,8 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
@@ -138,9 +140,8 @@ public final class Proposals {
             return stopped
                     .chain(() -> client.write(whole.write(new ApprovalWrite(number), approval).with(Write.Option.AFTER_READ)))
                     .flatMap(completed -> writeResponses.changed(whole, completed, Json.object()));
-        }).onFailure(RevisionMismatch.class).transform(mismatch -> Problem.mismatch(mismatch,
-                "Proposal " + number + " can't be approved any more: it has ended, or one of its properties was written since. "
-                        + "GET /proposals lists those that are open"));
+        }).onFailure(RevisionMismatch.class)
+                .transform(mismatch -> Problem.of(mismatch).because(ReasonCode.PROPOSAL_OUTDATED.of(number)));
     }
 
     /** The proposal that the caller may approve. After its end, this only matters for a repeated request. */
@@ -158,9 +159,8 @@ public final class Proposals {
         }
         if (caller.name().isEmpty() || made.isBy(caller.name())) {
             AuditLog.refused(caller.name(), "approve proposal " + revision, "own proposal");
-            throw Problem.secondPerson("Proposal " + revision + " needs the approval of somebody other than its author, "
-                    + Checks.printable(made.by())
-                    + ". In an emergency, an administrator can write the values at once, with approval=none and a comment");
+            CodedReason reason = ReasonCode.OWN_PROPOSAL.of(revision, Checks.printable(made.by()));
+            throw Problem.secondPerson(reason.message()).because(reason);
         }
         return made;
     }

@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.Call;
@@ -125,10 +126,10 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
         boolean sendsEvents = !(offersText && call.wantsOnlyText()) && call.wantsEvents(isTried);
         if (trial == null || !isTried) {
             if (leaveOut != null) {
-                call.checks().addViolation("leaveOut", "must be sent together with trial, such as trial=20s");
+                call.checks().addViolation("leaveOut", ReasonCode.NEEDS_TRIAL.of());
             }
             if (acceptsUnjudged) {
-                call.checks().addViolation("unjudged", "must be sent together with trial, such as trial=20s");
+                call.checks().addViolation("unjudged", ReasonCode.NEEDS_TRIAL.of());
             }
             return null;
         } else if (isDryRun) {

@@ -42,6 +42,7 @@ import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.ReasonViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
@@ -181,8 +182,8 @@ public final class WriteResponses {
             ObjectNode view) {
         EffectViews.addIfAny(view, "unchecked", completed.verdicts().unchecked());
         EffectViews.addIfAny(view, "partlyChecked", completed.verdicts().partlyChecked());
-        completed.startProblems().forEach(problem -> view.withArray("startProblems").addObject().put("name", problem.name())
-                .put("message", problem.message()));
+        completed.startProblems().forEach(problem -> ReasonViews
+                .add(view.withArray("startProblems").addObject().put("name", problem.name()), "message", problem.reason()));
         if (!completed.cancelled().isEmpty()) {
             ArrayNode list = view.putArray("cancelled");
             completed.cancelled().forEach(it -> list.add(Views.planned(it, names)));

@@ -1,6 +1,8 @@
 package io.quarkiverse.raftconfig.cluster.ask.model;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -125,7 +127,18 @@ public final class ApplicationCodec {
 
     private static Description.Declared declared(ByteReader in) {
         return new Description.Declared(text(in), text(in), text(in), in.flag(), constant(EFFECTS, in), text(in),
-                in.flag(), in.flag(), in.all(4, ApplicationCodec::text), in.all(4, ApplicationCodec::text));
+                in.flag(), in.flag(), in.all(4, ApplicationCodec::text), in.all(4, ApplicationCodec::text), Map.of());
+    }
+
+    /** A declaration can't get more fields, because others follow it. So these are appended to the whole answer. */
+    public static void writeValueTypes(ByteWriter out, Description description) {
+        description.declarations().forEach(it -> ReasonCodec.writeArguments(out, it.valueType()));
+    }
+
+    public static Description withValueTypes(ByteReader in, Description description) {
+        List<Description.Declared> declarations = new ArrayList<>();
+        description.declarations().forEach(it -> declarations.add(it.with(ReasonCodec.readArguments(in))));
+        return new Description(declarations, description.mappings(), description.deployed());
     }
 
     public static void write(ByteWriter out, Outdated outdated) {
@@ -248,7 +261,7 @@ public final class ApplicationCodec {
         return in.all(4, ApplicationCodec::text).stream().limit(PLACES_MAX).toList();
     }
 
-    private static String text(ByteReader in) {
+    static String text(ByteReader in) {
         String text = in.string();
         return text.codePointCount(0, text.length()) <= TEXT_LENGTH_MAX ? text
                 : text.substring(0, text.offsetByCodePoints(0, TEXT_LENGTH_MAX));

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.cluster.ask.model;
 
 import java.util.List;
+import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +32,15 @@ public record Description(List<Declared> declarations, List<Mapping> mappings, @
      * @param allowed describes the valid values
      * @param values all valid values, if there are only a few
      * @param isOtherName whether lists for people show another name of the same setting
+     * @param valueType the same as {@code allowed}, as data; empty if the application runs an earlier version
      */
     public record Declared(String name, String type, String allowed, boolean isOptional, Effect effect, String declaredBy,
-            boolean isSecret, boolean isOtherName, List<String> constraints, List<String> values) {
+            boolean isSecret, boolean isOtherName, List<String> constraints, List<String> values,
+            Map<String, String> valueType) {
+        Declared with(Map<String, String> otherValueType) {
+            return new Declared(name, type, allowed, isOptional, effect, declaredBy, isSecret, isOtherName, constraints, values,
+                    otherValueType);
+        }
     }
 
     public record Mapping(String prefix, String declaredBy) {

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /**
  * What the other applications have said about a write.
@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
  * @param partlyChecked the applications that have made only some of their checks
  * @param byBuild has each build that may read one of the names; null if nobody was asked
  */
-public record Verdicts(List<Violation> violations, List<String> unchecked, List<String> partlyChecked,
+public record Verdicts(List<CodedViolation> violations, List<String> unchecked, List<String> partlyChecked,
         @Nullable SortedMap<Build, Verdict> byBuild) {
 
     public static final Verdicts NOT_ASKED = new Verdicts(List.of(), List.of(), null);
@@ -43,7 +43,7 @@ public record Verdicts(List<Violation> violations, List<String> unchecked, List<
     }
 
     /** The same, with {@code first} before its violations. */
-    public Verdicts alsoRejected(List<Violation> first) {
+    public Verdicts alsoRejected(List<CodedViolation> first) {
         return new Verdicts(Stream.concat(first.stream(), violations.stream()).toList(), unchecked, partlyChecked, byBuild);
     }
 

@@ -31,6 +31,11 @@ import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ContextArguments;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
  * Reads and proposes through the node of this process, and repeats what can be repeated. Stages complete on any thread,
@@ -105,7 +110,7 @@ public final class NodeCalls {
                 : member.check(inquiry, isDryRun, deadline.leftMillis())).toCompletableFuture();
         return (answer.isDone() ? answer : answer.thenApplyAsync(Function.identity(), thread.others())).thenApply(verdicts -> {
             if (!verdicts.violations().isEmpty()) {
-                throw new Refused(verdicts.violations());
+                throw CodedExceptions.refused(verdicts.violations());
             }
             return verdicts;
         });
@@ -132,9 +137,23 @@ public final class NodeCalls {
             Throwable cause = RequestFailedException.unwrapped(failure);
             return CompletableFuture.failedFuture(
                     cause instanceof RequestFailedException failed && failed.kind() == RequestFailure.CONFLICT
-                            ? new Refused(List.of(new Refused.Violation("write", "is rejected: " + failed.getMessage())))
+                            ? CodedExceptions.refused(violationsOfMember(failed))
                             : cause);
         });
+    }
+
+    /** They are all about the write as a whole, as with a member of an earlier version, which sends only one text. */
+    private static List<CodedViolation> violationsOfMember(RequestFailedException failed) {
+        List<CodedViolation> violations = failed.violations().isEmpty()
+                ? List.of(ReasonCode.REJECTED_BY_MEMBER.of(String.valueOf(failed.getMessage())).at(""))
+                : failed.violations().stream()
+                        .map(it -> it.reason().withMessage("is rejected: " + it.sentence().strip()).at(it.name())).toList();
+        return violations.stream().map(it -> forwarded(it).at("write")).toList();
+    }
+
+    private static CodedReason forwarded(CodedViolation ofMember) {
+        return ofMember.reason().with(ContextArguments.FORWARDED, true).with(ContextArguments.PROPERTY,
+                ofMember.name().isEmpty() ? null : ofMember.name());
     }
 
     /**
@@ -208,7 +227,8 @@ public final class NodeCalls {
         if (cause instanceof RequestFailedException failed) {
             String reason = String.valueOf(failed.getMessage());
             return switch (failed.kind()) {
-                case NO_LEADER -> new NoLeader(reason);
+                case NO_LEADER -> failed.violations().isEmpty() ? new NoLeader(reason)
+                        : CodedExceptions.create(forwarded(failed.violations().get(0)), NoLeader::new);
                 case OUTCOME_UNKNOWN -> new OutcomeUnknown(reason);
                 case STORE_FULL -> new LimitExceeded(LimitExceeded.Kind.STORE_FULL, reason);
                 case TOO_MANY_REQUESTS -> new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, reason);

@@ -72,7 +72,7 @@ final class Questions {
                 case STORE_FULL -> RequestFailure.STORE_FULL;
                 case TOO_MANY_REQUESTS -> RequestFailure.TOO_MANY_REQUESTS;
                 case REFUSED -> RequestFailure.CONFLICT;
-            }, failed.reason());
+            }, failed.reason(), failed.violations());
         }
         if (!type.isInstance(response)) {
             throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, "a member has answered another question");

@@ -14,7 +14,6 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.Refused.Violation;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.Followers;
 import io.quarkiverse.raftconfig.cluster.ask.model.Build;
@@ -26,6 +25,7 @@ import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /** A trial ends in one way, whenever its caller takes it back. */
 class CoordinatedTrialTest {
@@ -109,7 +109,7 @@ class CoordinatedTrialTest {
         }
 
         @Override
-        public CompletionStage<List<Violation>> problems(Transaction values) {
+        public CompletionStage<List<CodedViolation>> problems(Transaction values) {
             return CompletableFuture.completedFuture(List.of());
         }
 

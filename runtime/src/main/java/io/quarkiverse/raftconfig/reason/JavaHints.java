@@ -1,0 +1,20 @@
+package io.quarkiverse.raftconfig.reason;
+
+import org.jspecify.annotations.Nullable;
+
+/** The ways out that the exceptions of the Java API name. */
+final class JavaHints {
+    private JavaHints() {
+    }
+
+    /** Null if the message says all. */
+    static @Nullable String of(CodedReason reason) {
+        return switch (reason.knownCode()) {
+            case NAME_RESERVED -> "To plan its change, use WriteOptions.withAt or withUntil";
+            case TRIAL_UNJUDGED -> "To write the values anyway, use WriteOptions.acceptingUnjudged";
+            case UNKNOWN_NAME, UNCONFIRMED_SETTING, UNCHECKED, SECRET_WITHHELD, SECRET_UNCOVERED, SECRET_UNREADABLE ->
+                "The Java API can't skip this check, but the HTTP API of a member can";
+            default -> null;
+        };
+    }
+}
