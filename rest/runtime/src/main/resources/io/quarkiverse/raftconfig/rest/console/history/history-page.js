@@ -1,6 +1,7 @@
 import { html, nothing } from '../lit/lit-html.js';
 import { repeat } from '../lit/directives/repeat.js';
 import { t } from '../language/texts.js';
+import { isTemporary } from '../api/client.js';
 import { coversAll, isOpen } from '../model/names.js';
 import { address, addressOf } from '../navigation/address.js';
 import { Part } from '../part.js';
@@ -44,6 +45,8 @@ export class HistoryPage extends Part {
     #isIncomplete = false;
     /** The query of the last request. Responses to earlier ones are ignored. */
     #asked = {};
+    /** @type {{ after?: string } | undefined} a query that has failed, but may succeed later */
+    #unanswered;
     /** Of the stored names. In the frame of an application, the user sees and types only the part after `%orders.`. */
     #prefix = '';
     #frame = '';
@@ -135,14 +138,19 @@ export class HistoryPage extends Part {
         }
     }
 
-    /** Completes the revisions that a watch has added. */
+    /** Reads the list if no node could answer, and completes the revisions that a watch has added. */
     async refresh() {
         if (this.#wanted !== this.#prefix) {
             this.enter();
+        } else if (this.#unanswered === this.#asked) {
+            await this.#load(this.#unanswered.after);
         } else if (this.#isIncomplete) {
             this.#isIncomplete = false;
             const asked = this.#asked;
-            const page = await this.app.api.get('revisions', { query: { ...asked, after: undefined } });
+            const page = await this.app.api.get('revisions', { query: { ...asked, after: undefined } }).catch((failure) => {
+                this.#isIncomplete = true;
+                throw failure;
+            });
             if (asked === this.#asked) {
                 const whole = new Map(this.#framed(page.revisions).map((made) => [made.revision, made]));
                 this.#revisions = this.#revisions.map((made) => whole.get(made.revision) ?? made);
@@ -197,6 +205,7 @@ export class HistoryPage extends Part {
                 await this.#load(page.next, pages + 1);
             }
         } catch (failure) {
+            this.#unanswered = isTemporary(failure) ? query : undefined;
             this.app.failed(failure);
         }
         this.app.update();

@@ -15,6 +15,7 @@ import { place, sourceName } from './member-uses.js';
  * @typedef {object} BuildUse
  * @property {string} id of the build
  * @property {boolean} [failed] whether it did not answer
+ * @property {number} [revision] for which it has answered
  * @property {any} [property] the stored property that wins there; missing if there is none
  */
 
@@ -34,7 +35,7 @@ export function readBuildUses(api, { name, builds }, plain) {
         const [property] = candidates(build, plain).flatMap(
             (candidate) => page?.properties.find((/** @type {any} */ stored) => stored.name === candidate) ?? [],
         );
-        return { id: build.id, failed: !page || (!property && 'next' in page), property };
+        return { id: build.id, failed: !page || (!property && 'next' in page), revision: page?.revision, property };
     };
     return Promise.all(builds.map(read));
 }

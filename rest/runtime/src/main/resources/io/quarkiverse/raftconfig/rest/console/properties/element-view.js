@@ -1,5 +1,6 @@
 import { html, nothing } from '../lit/lit-html.js';
 import { keyed } from '../lit/directives/keyed.js';
+import { isTemporary } from '../api/client.js';
 import { conflict } from '../changes/conflict.js';
 import { changeOf } from '../changes/drafts.js';
 import { approvalNote, effects } from '../changes/effects.js';
@@ -47,15 +48,22 @@ export class ElementView extends Part {
     #name;
     /** @type {Map<string, import('./member-uses.js').Other>} what the application uses for parts that are not stored */
     #others = new Map();
+    /** Whether they have to be read again. */
+    #lacksOthers = false;
     /** Elements within this one to which the user has given a name, but no value yet. */
     #added = new Set();
     #check = afterPause(() => this.app.drafts.check(this.#drafts.map((draft) => draft.name)), CHECK_MILLIS);
 
+    /** Called every few seconds. */
+    refresh() {
+        if (this.#name && this.#lacksOthers) {
+            this.#load(this.#name);
+        }
+    }
+
     /** @param {string} name of the element */
     async #load(name) {
-        this.#name = name;
-        this.#others = new Map();
-        this.#added = new Set();
+        this.#lacksOthers = false;
         const { other, deployed = [] } = this.app.choice;
         if (other) {
             const [profile] = profiled(name);
@@ -73,8 +81,9 @@ export class ElementView extends Part {
                 this.#others = new Map(found.map((/** @type {import('./member-uses.js').Other} */ it) => [it.name, it]));
                 this.app.update();
             }
-        } catch {
+        } catch (failure) {
             // Without them, the server decides alone what is missing.
+            this.#lacksOthers = isTemporary(failure);
         }
     }
 
@@ -148,6 +157,9 @@ export class ElementView extends Part {
     /** @param {string} name of the element */
     render(name) {
         if (name !== this.#name) {
+            this.#name = name;
+            this.#others = new Map();
+            this.#added = new Set();
             this.#load(name);
         }
         const { drafts, properties, session } = this.app;

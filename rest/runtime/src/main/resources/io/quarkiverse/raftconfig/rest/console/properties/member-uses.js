@@ -20,6 +20,7 @@ const ELEMENTS_MAX = 50;
  * @typedef {object} Use what a node uses when the application asks for a name
  * @property {string} node empty if this page has concluded it from what is stored
  * @property {boolean} [failed] whether it did not answer
+ * @property {number} [revision] for which it has answered
  * @property {boolean} [tried] whether it tries another value now, which is not stored
  * @property {boolean} [protected]
  * @property {boolean} [isPinned] whether it keeps an earlier stored value, because it was started with `startup.values`
@@ -56,7 +57,7 @@ export async function readUses({ api, applications }, shown) {
                         (use.storedAs !== shown.stored.name ||
                             shown.stored.revision === 0 ||
                             shown.stored.revision > revision)));
-            return isPinned ? { node: id, isPinned, others: [] } : use;
+            return isPinned ? { node: id, revision: use.revision, isPinned, others: [] } : use;
         }),
     );
 }
@@ -72,7 +73,7 @@ async function useOn(api, node, { name, stored }) {
         api.get(`nodes/${encodeURIComponent(node)}/effective`, { query: { prefix, limit: ELEMENTS_MAX } });
     try {
         const page = await read(name);
-        const old = oldOf(page, name);
+        const answer = { node, revision: page.revision, old: oldOf(page, name) };
         // Nodes with an earlier version have no others.
         const others = (page.notStored ?? []).filter(
             (/** @type {Other} */ it) => it.name === name || it.name.startsWith(`${name}[`),
@@ -80,20 +81,20 @@ async function useOn(api, node, { name, stored }) {
         const found = page.properties.find((/** @type {any} */ it) => it.name === name);
         const rejected = [found, ...others].flatMap((it) => it?.rejectedBy ?? []).map((it) => it.place);
         if (rejected.length) {
-            return { node, old, rejected: [...new Set(rejected)].join(', '), others: [] };
+            return { ...answer, rejected: [...new Set(rejected)].join(', '), others: [] };
         } else if (found) {
-            return { node, old, ...useOf(found) };
+            return { ...answer, ...useOf(found) };
         } else if (others.some((/** @type {Other} */ it) => it.source === STORE)) {
             // Nodes with an earlier version don't say which one it is.
             const { storedAs = stored.revision > 0 ? stored.name : undefined } = others[0];
-            return { node, old, storedAs, tried: !storedAs, others: [] };
+            return { ...answer, storedAs, tried: !storedAs, others: [] };
         } else if (others.length === 0 && stored.revision > 0) {
             // The application does not declare the name, so only the stored property is known.
             const property = (await read(stored.name)).properties.find((/** @type {any} */ it) => it.name === stored.name);
-            return { node, old, ...useOf(property) };
+            return { ...answer, ...useOf(property) };
         }
         const withValues = others.filter((/** @type {Other} */ it) => it.source !== null);
-        return { node, old, others: others.length > 1 ? withValues : others };
+        return { ...answer, others: others.length > 1 ? withValues : others };
     } catch {
         return { node, failed: true, others: [] };
     }
@@ -172,7 +173,7 @@ export function applied(uses, shown, app) {
     const answers = uses.filter((use) => !use.failed);
     const isUncertain = applications.startupValues.size || session.status?.stale?.length;
     const all = answers.length || isUncertain ? answers : [expected(shown)];
-    const isSame = new Set(all.map(({ node, old, ...use }) => JSON.stringify(use))).size === 1;
+    const isSame = new Set(all.map(({ node, revision, old, ...use }) => JSON.stringify(use))).size === 1;
     if (
         all.every(
             (use) => !use.tried && !use.rejected && !use.isPinned && use.storedAs === undefined && use.others.length === 0,

@@ -162,6 +162,7 @@ export class PropertiesPage extends Part {
 
     refresh() {
         this.#selected.refresh();
+        this.#element.refresh();
         return this.app.plans.refresh();
     }
 

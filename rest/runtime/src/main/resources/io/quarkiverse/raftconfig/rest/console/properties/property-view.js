@@ -27,6 +27,13 @@ const HISTORY_MAX = 20;
 /** How often the nodes are asked for the value that they use: another config source may have changed it. */
 const USES_MILLIS = 9_000;
 
+/**
+ * @typedef {object} Question to the nodes, for the value that they use
+ * @property {string} state on which the answer depends
+ * @property {number} askedAt
+ * @property {boolean} [isComplete] whether all nodes have answered for this state; missing while the page waits for them
+ */
+
 /** One property: its editor, who declares and uses it, and its history. */
 export class PropertyView extends Part {
     /** @type {string | undefined} */
@@ -41,9 +48,10 @@ export class PropertyView extends Part {
     #history = [];
     /** The change for which the history was read. In a restored cluster, another one can have the same revision. */
     #read = '';
-    /** The state for which the nodes were asked for the value that they use. */
-    #asked = '';
-    #askedAt = 0;
+    /** @type {Question | undefined} the last one. Answers to earlier ones are ignored */
+    #question;
+    /** Whether the history could not be read. */
+    #lacksHistory = false;
     #check = afterPause((name) => this.app.drafts.check([name]), CHECK_MILLIS);
 
     /** @param {string | undefined} name */
@@ -53,7 +61,7 @@ export class PropertyView extends Part {
             this.#uses = [];
             this.#history = [];
             this.#read = '';
-            this.#asked = '';
+            this.#question = undefined;
         }
     }
 
@@ -61,7 +69,10 @@ export class PropertyView extends Part {
     async #load({ name }) {
         const read = this.#read;
         const query = { limit: HISTORY_MAX, consistency: 'local' };
-        const page = await this.app.api.find(`properties/${encodeURIComponent(name)}/history`, { query }).catch(() => null);
+        this.#lacksHistory = false;
+        const page = await this.app.api.find(`properties/${encodeURIComponent(name)}/history`, { query }).catch(() => {
+            this.#lacksHistory = true;
+        });
         if (page && this.name === name && this.#read === read) {
             this.#history = page.revisions.map((/** @type {any} */ made) => ({
                 ...made,
@@ -71,43 +82,67 @@ export class PropertyView extends Part {
         }
     }
 
-    /** Asks the nodes for the value that they use, if it may have changed. */
-    async refresh() {
-        const { applications, choice, properties, session, api } = this.app;
+    /** Called every few seconds. Repeats at once what has failed, and the rest now and then. */
+    refresh() {
+        const { properties, session } = this.app;
         if (!this.name || !properties.loaded) {
             return;
         }
-        const shown = properties.shown(this.name);
-        const { membership, reachableVoters } = session.status ?? {};
-        const conditions = [
+        this.#askIfChanged();
+        const { state, askedAt, isComplete } = /** @type {Question} */ (this.#question);
+        const isDue = isComplete === false || (isComplete && Date.now() - askedAt > USES_MILLIS);
+        if (isDue) {
+            this.#ask(state);
+        }
+        // A node learns of the end of a trial after its revision.
+        if ((isDue || this.#lacksHistory) && session.may('read', this.name)) {
+            this.#load(properties.get(this.name));
+        }
+    }
+
+    #askIfChanged() {
+        const { applications, choice, failures, properties, session } = this.app;
+        const name = this.name ?? '';
+        const state = JSON.stringify([
+            properties.shown(name).all.map((it) => it.revision),
+            session.status?.membership,
+            session.status?.reachableVoters,
             choice.name,
             choice.isShared,
             choice.other?.builds.map(({ id }) => id),
             choice.isStopped,
             [...applications.startupValues],
-            this.app.failures.of(this.name).length,
-        ];
-        const now = JSON.stringify([this.name, shown.all.map((it) => it.revision), membership, reachableVoters, conditions]);
-        if (now !== this.#asked || Date.now() - this.#askedAt > USES_MILLIS) {
-            const isChanged = now !== this.#asked;
-            this.#asked = now;
-            this.#askedAt = Date.now();
-            if (isChanged) {
-                // Until they answer, what is stored is more recent than what they said before.
-                this.#isCurrent = false;
-            } else if (session.may('read', this.name)) {
-                // A node learns of the end of a trial after its revision.
-                this.#load(properties.get(this.name));
-            }
-            const { other, showsAll } = choice;
-            const ofBuilds = other && !choice.isStopped ? await readBuildUses(api, other, shown.name) : [];
-            const uses = other || showsAll ? [] : await readUses(this.app, shown).catch(() => null);
-            if (uses && this.#asked === now) {
-                this.#uses = uses;
-                this.#buildUses = ofBuilds;
-                this.#isCurrent = true;
-                this.app.update();
-            }
+            failures.of(name).length,
+        ]);
+        if (state !== this.#question?.state) {
+            // Until they answer, what is stored is more recent than what they said before.
+            this.#isCurrent = false;
+            this.#ask(state);
+        }
+    }
+
+    /**
+     * Asks the nodes for the value that they use.
+     *
+     * @param {string} state
+     */
+    async #ask(state) {
+        const { api, choice, properties } = this.app;
+        const { other, showsAll } = choice;
+        const { revision } = properties;
+        const shown = properties.shown(this.name ?? '');
+        /** @type {Question} */
+        const question = { state, askedAt: Date.now() };
+        this.#question = question;
+        const ofBuilds = other && !choice.isStopped ? await readBuildUses(api, other, shown.name) : [];
+        const uses = other || showsAll ? [] : await readUses(this.app, shown).catch(() => null);
+        // A node can answer before it has applied the change that this page shows.
+        question.isComplete = uses !== null && [...uses, ...ofBuilds].every((use) => (use.revision ?? -1) >= revision);
+        if (uses && this.#question === question) {
+            this.#uses = uses;
+            this.#buildUses = ofBuilds;
+            this.#isCurrent = true;
+            this.app.update();
         }
     }
 
@@ -142,7 +177,7 @@ export class PropertyView extends Part {
             this.#read = change;
             this.#load(property);
         }
-        this.refresh();
+        this.#askIfChanged();
         const { choice, failures, frame, properties, proposals } = this.app;
         const shown = properties.shown(name);
         const deployed = properties.without(name);
