@@ -182,7 +182,7 @@
                             <includes>
                                 <include>**/wire/**/*Test.class</include>
                                 <include>**/source/*Test.class</include>
-                                <include>**/schema/DeclaredValuesTest.class</include>
+                                <include>**/schema/DeclaredValueValidatorTest.class</include>
                                 <include>**/node/OneNodeTest.class</include>
                                 <include>**/runtime/Ipv6Test.class</include>
                                 <include>**/runtime/SecuritySettingsTest.class</include>

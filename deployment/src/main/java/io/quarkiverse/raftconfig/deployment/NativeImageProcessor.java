@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.deployment.beans.LiveValueProcessor;
 import io.quarkiverse.raftconfig.deployment.schema.SchemaBuildItem;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
 import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.deployment.annotations.BuildProducer;
@@ -38,7 +38,8 @@ public final class NativeImageProcessor {
     /** A check gives the validator the field or method that has the constraints. */
     @BuildStep(onlyIf = RaftConfigEnabled.class)
     ReflectiveClassBuildItem constraints(SchemaBuildItem schema) {
-        return withMethods(schema.declarations.stream().filter(it -> !it.constraints().isEmpty()).map(Declaration::declaredIn))
+        return withMethods(
+                schema.declarations.stream().filter(it -> !it.constraints().isEmpty()).map(PropertyDeclaration::declaredIn))
                 .fields().build();
     }
 

@@ -24,7 +24,7 @@ final class RequestFailureProbeProcessor {
 
     /** By its name: the class can't be loaded without that server. */
     @BuildStep
-    void judge(Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
+    void probe(Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
         if (capabilities.isPresent(Capability.VERTX_HTTP)) {
             beans.produce(AdditionalBeanBuildItem.unremovableOf("io.quarkiverse.raftconfig.health.RequestFailureProbe"));
         }

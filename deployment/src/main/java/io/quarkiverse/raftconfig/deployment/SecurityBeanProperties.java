@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.deployment.beans.ConfigCallFinder;
 import io.quarkiverse.raftconfig.deployment.beans.JandexTypes;
 import io.quarkiverse.raftconfig.deployment.beans.ReloadableClassCheck;
 import io.quarkiverse.raftconfig.deployment.schema.RestClientDeclarations;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkus.arc.processor.BeanInfo;
 import io.quarkus.arc.processor.InjectionPointInfo;
 
@@ -27,7 +27,7 @@ import io.quarkus.arc.processor.InjectionPointInfo;
  * Finds the properties that the application's own authentication and authorization beans read, directly or through other beans.
  * These need protection: a user who may write one of them could become an administrator.
  */
-record SecurityBeanProperties(IndexView index, Collection<BeanInfo> beans, List<Declaration> declarations) {
+record SecurityBeanProperties(IndexView index, Collection<BeanInfo> beans, List<PropertyDeclaration> declarations) {
 
     private static final Set<String> LOGIN_TYPES = Set.of("io.quarkus.vertx.http.runtime.security.HttpAuthenticationMechanism",
             "io.quarkus.vertx.http.runtime.security.HttpSecurityPolicy", "io.quarkus.security.identity.IdentityProvider",
@@ -57,7 +57,7 @@ record SecurityBeanProperties(IndexView index, Collection<BeanInfo> beans, List<
         Stream<String> declared = declarations.stream()
                 .filter(place -> place.mapped() ? methods.contains(place.declaredBy())
                         : classNames.contains(place.declaredIn()) || injectedTypes.contains(place.declaredIn()))
-                .map(Declaration::name);
+                .map(PropertyDeclaration::name);
         return Stream.of(declared, reach.texts().stream().filter(NAME.asMatchPredicate()), clientSettings(injectedTypes))
                 .flatMap(names -> names).distinct().sorted().toList();
     }

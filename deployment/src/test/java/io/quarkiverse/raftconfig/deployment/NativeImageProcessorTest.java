@@ -32,8 +32,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.compat.QuarkusCompat;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
@@ -95,10 +95,11 @@ class NativeImageProcessorTest {
             }
         };
         Schema schema = Schema.of(application);
-        DeclaredValues values = new DeclaredValues(schema, config, ConfigBuilderSettings.PLAIN, validator, application);
+        DeclaredValueValidator values = new DeclaredValueValidator(schema, config, ConfigBuilderSettings.PLAIN, validator,
+                application);
 
         // when each declared property is described, and gets a number
-        for (Declaration declaration : schema.declarations()) {
+        for (PropertyDeclaration declaration : schema.declarations()) {
             values.allowed(declaration);
             values.problemsWhereDeclared(declaration.name().replace("[*]", "[0]").replace("*", "key"), "11");
         }

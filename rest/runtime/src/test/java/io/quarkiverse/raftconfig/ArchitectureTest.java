@@ -389,12 +389,13 @@ class ArchitectureTest {
         assertThat(MAIN.stream().filter(type -> type.getMethodCallsFromSelf().stream()
                 .anyMatch(it -> byName.matcher(it.getTarget().getFullName()).find()))
                 .map(type -> type.getEnclosingClass().orElse(type).getSimpleName()).distinct())
-                .containsExactlyInAnyOrder("AllowedValues", "CheckedTypes", "Constraints", "Conversion", "MappingGroup",
+                .containsExactlyInAnyOrder("AllowedValues", "SideEffectFreeConverters", "ConstraintChecker", "ValueConversion",
+                        "MappingGroup",
                         "ValueType",
                         // Quarkus registers the interfaces of REST clients.
                         "CallsInProgress",
                         // Their build steps register these resources.
-                        "Schema", "Console", "NonReloadableBeans",
+                        "Schema", "ConsoleHandler", "NonReloadableBeans",
                         // LiveJobsProcessor registers these members.
                         "SchedulerInternals",
                         // In static initializers.

@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 
 /** Decides from the status of the node why a health check is down. Each method returns null if the check is up. */
-record DownReasons(NodeHealth health, NodeStatus status) {
+record DownReasons(HealthDataSource health, NodeStatus status) {
     /** A follower only runs without a state if its application has chosen to start with the deployed values. */
     @Nullable
     String notStarted() {

@@ -21,7 +21,7 @@ final class HealthData {
      * @param checks what is true while the check is up, because all checks have the same name
      * @param reason why the check is down; null if it is up
      */
-    static HealthCheckResponse response(String checks, NodeHealth health, NodeStatus status, @Nullable String reason) {
+    static HealthCheckResponse response(String checks, HealthDataSource health, NodeStatus status, @Nullable String reason) {
         HealthCheckResponseBuilder response = HealthCheckResponse.named("raft-config")
                 .status(reason == null)
                 .withData("checks", checks)

@@ -12,9 +12,9 @@ import org.eclipse.microprofile.health.Liveness;
 @Liveness
 @ApplicationScoped
 public class RaftConfigLivenessCheck implements HealthCheck {
-    private final NodeHealth health;
+    private final HealthDataSource health;
 
-    RaftConfigLivenessCheck(NodeHealth health) {
+    RaftConfigLivenessCheck(HealthDataSource health) {
         this.health = health;
     }
 

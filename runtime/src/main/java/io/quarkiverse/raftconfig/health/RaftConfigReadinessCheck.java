@@ -12,9 +12,9 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 @Readiness
 @ApplicationScoped
 public class RaftConfigReadinessCheck implements HealthCheck {
-    private final NodeHealth health;
+    private final HealthDataSource health;
 
-    RaftConfigReadinessCheck(NodeHealth health) {
+    RaftConfigReadinessCheck(HealthDataSource health) {
         this.health = health;
     }
 

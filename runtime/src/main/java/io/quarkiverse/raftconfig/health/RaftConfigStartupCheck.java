@@ -12,9 +12,9 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 @Startup
 @ApplicationScoped
 public class RaftConfigStartupCheck implements HealthCheck {
-    private final NodeHealth health;
+    private final HealthDataSource health;
 
-    RaftConfigStartupCheck(NodeHealth health) {
+    RaftConfigStartupCheck(HealthDataSource health) {
         this.health = health;
     }
 

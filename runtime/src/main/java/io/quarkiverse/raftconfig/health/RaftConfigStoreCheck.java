@@ -16,9 +16,9 @@ import io.smallrye.health.api.HealthGroup;
 public class RaftConfigStoreCheck implements HealthCheck {
     static final String CHECKS = "this node has the current values";
 
-    private final NodeHealth health;
+    private final HealthDataSource health;
 
-    RaftConfigStoreCheck(NodeHealth health) {
+    RaftConfigStoreCheck(HealthDataSource health) {
         this.health = health;
     }
 

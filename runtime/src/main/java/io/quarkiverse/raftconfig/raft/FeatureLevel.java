@@ -40,7 +40,7 @@ public final class FeatureLevel {
     /**
      * From this level on, only a rollback replaces an encrypted value with clear text. So a write can make any value secret.
      */
-    public static final int LASTING_SECRETS = APPLICATION_TOKENS;
+    public static final int NO_SECRET_DOWNGRADE = APPLICATION_TOKENS;
     /** From this level on, a proposal may retire an application. */
     public static final int RETIREMENTS = APPLICATION_TOKENS;
 

@@ -59,7 +59,7 @@ final class ApplicationStateProvider {
         });
     }
 
-    /** See {@link io.quarkiverse.raftconfig.cluster.ask.Application#tries}. */
+    /** See {@link io.quarkiverse.raftconfig.cluster.ask.QueryableApplication#tries}. */
     void tries(FeedFrame.@Nullable Try values) {
         if (values == null || values.changes() == null) {
             tried.end(stored());

@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
-import io.quarkiverse.raftconfig.runtime.schema.References;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
 import io.quarkiverse.raftconfig.runtime.settings.PrefixRightsSettings;
 import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
@@ -82,7 +82,7 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
         NameRules names = sourcePhase.embedded().nameRules();
         SecuritySettingsInterceptor.readAll(config.getPropertyNames().iterator(), config::getConfigValue);
         sourcePhase.source().protectedNamesChanged();
-        References.restrict(config, sourcePhase.source(), names, sourcePhase.schema());
+        PropertyReferences.restrict(config, sourcePhase.source(), names, sourcePhase.schema());
         EmbeddedNode embedded = sourcePhase.embedded();
         Set<String> stored = embedded.node().state().visible().table().properties().keySet();
         String ignored = stored.stream()

@@ -13,12 +13,12 @@ import io.quarkiverse.raftconfig.NotFollowed;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
+import io.quarkiverse.raftconfig.cluster.ask.model.PropertyUsage;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
@@ -34,7 +34,7 @@ public class DevUiProperties {
     private final List<String> profiles = embedded.application().build().profiles();
     private final ConfigStore store;
     private final UsageReporter usageReporter;
-    private final DeclaredValues values;
+    private final DeclaredValueValidator values;
     private final DeployedValues deployed;
 
     /** @param follow the addresses of the store, if this node follows one */
@@ -57,7 +57,7 @@ public class DevUiProperties {
     public record Outcome(boolean changed, @Nullable String problem) {
     }
 
-    DevUiProperties(ConfigStore store, UsageReporter usageReporter, DeclaredValues values) {
+    DevUiProperties(ConfigStore store, UsageReporter usageReporter, DeclaredValueValidator values) {
         this.store = store;
         this.usageReporter = usageReporter;
         this.values = values;
@@ -112,9 +112,9 @@ public class DevUiProperties {
         Property stored = candidates.isEmpty() ? null : candidates.get(0);
         boolean isSecret = usageReporter.names().isSecret(name) || !usageReporter.names().canBeStored(name)
                 || candidates.stream().anyMatch(embedded.encryption()::isSecret);
-        List<Declaration> declarations = usageReporter.schema().declarationsOf(name);
+        List<PropertyDeclaration> declarations = usageReporter.schema().declarationsOf(name);
         String allowed = declarations.isEmpty() ? null : allowed(declarations.get(0));
-        Usage usage = usageReporter.of(name);
+        PropertyUsage usage = usageReporter.of(name);
         if (stored != null && usageReporter.usageAnalyzer().isOfInactiveProfile(name)) {
             return new Row(name, name, isSecret ? null : stored.value(), isSecret, "stored", "unused", allowed,
                     List.of("Its profile is not active."));
@@ -131,7 +131,7 @@ public class DevUiProperties {
                 && (value.winner().isReplicated() || embedded.settings().mapping().console().otherValues());
     }
 
-    private String allowed(Declaration declaration) {
+    private String allowed(PropertyDeclaration declaration) {
         return Stream.concat(Stream.of(values.allowed(declaration)), declaration.constraints().stream())
                 .collect(Collectors.joining(", "));
     }
@@ -140,7 +140,7 @@ public class DevUiProperties {
         return winner.isReplicated() ? "stored" : winner.ordinal() == Integer.MIN_VALUE ? "default" : winner.source();
     }
 
-    private List<String> notes(Property stored, Usage usage) {
+    private List<String> notes(Property stored, PropertyUsage usage) {
         OverrideResolver.Winner winner = usageReporter.overrideResolver().winner(stored,
                 ParsedName.of(stored.name()).withoutProfile());
         Stream<String> overridden = winner.source() == null || winner.is(stored.name()) ? Stream.empty()

@@ -18,18 +18,18 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
-import io.quarkiverse.raftconfig.health.NodeHealth;
+import io.quarkiverse.raftconfig.health.HealthDataSource;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
-import io.quarkiverse.raftconfig.runtime.settings.Settings;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
 /** The node that runs inside this application, with its threads, data directory and port. Thread-safe. */
-public final class EmbeddedNode implements NodeHealth, AutoCloseable {
-    private final Settings settings;
+public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
+    private final ValidatedSettings settings;
     private final Runnable release;
     private final VertxLoop loop;
     private final NodeThreads threads;
@@ -46,7 +46,7 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
     private volatile boolean settled;
 
     /** @param release makes the data directory free when the node has stopped */
-    EmbeddedNode(Settings settings, Runnable release, VertxLoop loop, NodeThreads threads, Node node,
+    EmbeddedNode(ValidatedSettings settings, Runnable release, VertxLoop loop, NodeThreads threads, Node node,
             SecretEncryption encryption, WorkTimeMetrics times, @Nullable FileCredentials certificates) {
         this.settings = settings;
         this.release = release;
@@ -88,7 +88,7 @@ public final class EmbeddedNode implements NodeHealth, AutoCloseable {
         return encryption.names();
     }
 
-    Settings settings() {
+    ValidatedSettings settings() {
         return settings;
     }
 

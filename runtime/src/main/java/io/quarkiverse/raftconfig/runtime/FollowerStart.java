@@ -31,16 +31,17 @@ import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
-import io.quarkiverse.raftconfig.runtime.settings.Settings;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkus.runtime.configuration.ConfigurationException;
 
 /** Starts a node that follows others ({@code follow}). It needs no data directory, and keeps its state if it has one. */
-record FollowerStart(Settings settings, NodeId self, NodeThreads threads, VertxLoop loop) {
+record FollowerStart(ValidatedSettings settings, NodeId self, NodeThreads threads, VertxLoop loop) {
     /**
      * @param cleanup gets what must be closed if the start fails
      * @throws ConfigurationException if a setting, or what it names, can't be used
      */
-    static StartedNode<FollowerNode> begin(Settings settings, NameRules names, NodeId self, FailedStartCleanup cleanup) {
+    static StartedNode<FollowerNode> begin(ValidatedSettings settings, NameRules names, NodeId self,
+            FailedStartCleanup cleanup) {
         try {
             Path path = settings.dataDir();
             FollowerDirectory directory = path == null ? null : FollowerDirectory.open(path);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.node.FailedStartCleanup;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.cluster.node.feed.MemberFeed;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.PeerCredentials;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
-import io.quarkiverse.raftconfig.runtime.settings.Settings;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
@@ -44,7 +44,7 @@ record FollowersPort(VertxLoop loop, MemberFeed feed, AtomicReference<Writer> wr
      * @param credentials those of the member
      * @throws ConfigurationException if the port can't be opened
      */
-    static FollowersPort open(Settings settings, NodeId self, RaftNode node, @Nullable PeerCredentials credentials,
+    static FollowersPort open(ValidatedSettings settings, NodeId self, RaftNode node, @Nullable PeerCredentials credentials,
             SecretEncryption encryption) {
         RaftConfigSettings.Followers followers = settings.mapping().followers();
         VertxLoop loop = new VertxLoop(THREAD_NAME, settings.timeLimits());
@@ -53,7 +53,7 @@ record FollowersPort(VertxLoop loop, MemberFeed feed, AtomicReference<Writer> wr
                     settings.tls().withFollowers(self, credentials), self);
             CallingThread thread = new QuarkusCallingThread(FollowersPort.class.getClassLoader(), self.value(),
                     new WorkTimeMetrics());
-            AtomicReference<Writer> writer = new AtomicReference<>(new Writer(new NodeCalls(node, thread),
+            AtomicReference<Writer> writer = new AtomicReference<>(new Writer(new RetryingNodeClient(node, thread),
                     new WriteValidator(settings.writeLimits(), ApplicationChecks.NONE, encryption)));
             MemberFeed feed = new MemberFeed(node, loop, transport,
                     new CheckedFollowersWrites(followers.write().orElse(List.of()), writer::get, node::state), followers.max(),

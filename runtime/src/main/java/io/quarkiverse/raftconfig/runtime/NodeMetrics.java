@@ -72,7 +72,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
                 "The live values, beans and settings that keep earlier values, because they can't use the new ones",
                 () -> node.application().parts().rejections().size());
         gauge("restart.pending", "The properties of which this instance uses an older value until it restarts",
-                () -> node.application().staleValueFinder().find(name -> true).size());
+                () -> node.application().outdatedValueFinder().find(name -> true).size());
         gauge("proposals.waiting", "The proposals that wait for an approval, without outdated ones", () -> {
             ClientVisibleState state = node.node().state().visible();
             return state.proposals().stream().filter(state::holds).count();

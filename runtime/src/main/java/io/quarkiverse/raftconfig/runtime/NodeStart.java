@@ -55,9 +55,9 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Startup.Mode;
-import io.quarkiverse.raftconfig.runtime.settings.Settings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.settings.TlsSettings;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkus.bootstrap.logging.InitialConfigurator;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -76,22 +76,22 @@ final class NodeStart {
     private static final Pattern LATER_POD = Pattern.compile(".+-[1-9]\\d{0,2}");
 
     private final NameRules names;
-    private Settings settings;
+    private ValidatedSettings settings;
     private boolean isBlank;
     private final FailedStartCleanup cleanup = new FailedStartCleanup();
 
-    private NodeStart(Settings settings, NameRules names) {
+    private NodeStart(ValidatedSettings settings, NameRules names) {
         this.settings = settings;
         this.names = names;
     }
 
     /** Starts a node that has no application. */
-    static EmbeddedNode start(Settings settings) {
+    static EmbeddedNode start(ValidatedSettings settings) {
         return start(settings, DeclaredNames.NONE);
     }
 
     /** @throws ConfigurationException if a setting, or what it names, is the cause */
-    static EmbeddedNode start(Settings settings, DeclaredNames declared) {
+    static EmbeddedNode start(ValidatedSettings settings, DeclaredNames declared) {
         settings.globsWithIgnoredProfile().forEach(RaftConfigLog.LOG::profileOfGlobIgnored);
         NodeStart start = new NodeStart(settings, settings.nameRules(declared));
         try {

@@ -19,18 +19,18 @@ import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
-import io.quarkiverse.raftconfig.health.NodeHealth;
-import io.quarkiverse.raftconfig.runtime.answer.LocalChecks;
-import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.health.HealthDataSource;
+import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.settings.Settings;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
+import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
-import io.quarkiverse.raftconfig.runtime.uses.StaleValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.BlockingConfigStore;
@@ -62,7 +62,7 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    NodeHealth health() {
+    HealthDataSource health() {
         return RaftConfigHolder.running();
     }
 
@@ -74,13 +74,13 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    LocalChecks checks(Validator validator) {
+    LocalValueChecks checks(Validator validator) {
         return application().checks(validator);
     }
 
     @Produces
     @Singleton
-    DeclaredValues declaredValues(LocalChecks checks) {
+    DeclaredValueValidator declaredValues(LocalValueChecks checks) {
         return checks.values();
     }
 
@@ -92,8 +92,8 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    StaleValueFinder staleValueFinder() {
-        return application().staleValueFinder();
+    OutdatedValueFinder outdatedValueFinder() {
+        return application().outdatedValueFinder();
     }
 
     @Produces
@@ -104,7 +104,7 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    Build build() {
+    ApplicationBuild build() {
         return application().build();
     }
 
@@ -130,9 +130,9 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    ConfigClient client(Node node, LocalChecks checks, CallingThread thread) {
+    ConfigClient client(Node node, LocalValueChecks checks, CallingThread thread) {
         EmbeddedNode embedded = RaftConfigHolder.running();
-        Settings settings = embedded.settings();
+        ValidatedSettings settings = embedded.settings();
         WriteValidator validator = new WriteValidator(settings.writeLimits(), checks, embedded.encryption());
         ConfigClient client = new ConfigClient(node, validator, thread, settings.mapping().limits().watches(),
                 application().parts());

@@ -9,8 +9,8 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbAvailability;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.settings.Settings;
 import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.NameListingInterceptor;
@@ -60,7 +60,7 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         }
         LaunchMode launchMode = isTrue(context, INTEGRATION_TEST, false) ? LaunchMode.TEST : LaunchMode.current();
         Schema schema = Schema.of(Thread.currentThread().getContextClassLoader());
-        Settings settings = SettingsReader.read(context, launchMode);
+        ValidatedSettings settings = SettingsReader.read(context, launchMode);
         EmbeddedNode node = NodeStart.start(settings,
                 schema.declaredNames(InternalNames::propertyOf, settings.application().orElse(null)));
         RaftConfigHolder.set(node);

@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.LoggingSettings;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
-import io.quarkiverse.raftconfig.runtime.schema.References;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
@@ -88,7 +88,7 @@ public final class SecuritySettingsInterceptor implements ConfigSourceIntercepto
         ConfigValue value = context.proceed(name);
         String raw = value == null ? null : value.getRawValue();
         if (raw != null && raw.contains("${")) {
-            rules.protectReferences(name, References.in(raw, context::proceed));
+            rules.protectReferences(name, PropertyReferences.in(raw, context::proceed));
         }
         return value;
     }

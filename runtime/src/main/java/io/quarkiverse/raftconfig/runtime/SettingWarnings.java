@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.runtime.settings.Settings;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkus.runtime.LaunchMode;
 
 /**
@@ -66,7 +66,7 @@ final class SettingWarnings {
 
     /** A name is for a store that several applications share. */
     private boolean followsNobody() {
-        Settings settings = node.settings();
+        ValidatedSettings settings = node.settings();
         return settings.launchMode() == LaunchMode.NORMAL && settings.application().isPresent()
                 && settings.members().isEmpty() && settings.join().isEmpty() && settings.followersPort().isEmpty()
                 && node.status() instanceof MemberStatus member && member.membership().replicas().size() == 1;

@@ -10,9 +10,9 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
 
 /**
  * Warns once if only its type makes a property secret, and another build takes part in the cluster. That build may not know
@@ -33,7 +33,8 @@ final class TypedSecretWarning implements NodeListener {
     }
 
     static void watch(EmbeddedNode embedded, Schema schema) {
-        List<String> names = schema.declarations().stream().filter(it -> it.has(Trait.SECRET)).map(Declaration::name).distinct()
+        List<String> names = schema.declarations().stream().filter(it -> it.has(DeclarationTrait.SECRET))
+                .map(PropertyDeclaration::name).distinct()
                 .filter(it -> !embedded.nameRules().isSecretByName(it)).toList();
         if (!names.isEmpty()) {
             TypedSecretWarning secrets = new TypedSecretWarning(embedded.node(), names);

@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
-import io.quarkiverse.raftconfig.runtime.schema.References;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
@@ -126,7 +126,8 @@ final class UnreadableSecrets implements LivePart {
     }
 
     private Set<String> referredTo(Stream<String> values) {
-        return values.filter(value -> value.contains("${")).flatMap(value -> References.in(value, this::deployed).stream())
+        return values.filter(value -> value.contains("${"))
+                .flatMap(value -> PropertyReferences.in(value, this::deployed).stream())
                 .collect(Collectors.toSet());
     }
 

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.FormerClusters;
@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Sends a backup that has passed its rules to an empty cluster, in parts. It is restored completely or not at all. */
-record BackupRestorer(NodeCalls calls, WriteValidator validator) {
+record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
     /** Ends a {@link RestoreWrite}, which is too large for one command. */
     CompletableFuture<CompletedWrite> restoreInParts(PendingWrite pending, WriteContext context,
             Pipeline<CompletedWrite> next) {
@@ -39,7 +39,7 @@ record BackupRestorer(NodeCalls calls, WriteValidator validator) {
             throw RejectedWrite
                     .conflict(text(Outcome.NotRestored.Reason.NOT_FRESH) + ": it is at revision " + state.revision());
         }
-        NodeStatus status = calls.node().status();
+        NodeStatus status = nodeClient.node().status();
         int level = levelNeededFor(backup.state());
         if (!status.reads(level)) {
             throw RejectedWrite.conflict("the backup comes from a cluster at feature level " + level
@@ -77,13 +77,13 @@ record BackupRestorer(NodeCalls calls, WriteValidator validator) {
     /** Sends the part with this number and those after it. */
     private CompletableFuture<CompletedWrite> put(List<RestorePart> parts, int number, PendingWrite pending) {
         boolean last = number == parts.size() - 1;
-        return calls.proposing(parts.get(number), pending.deadline, pending::judged).exceptionally(failure -> {
-            RuntimeException cause = NodeCalls.apiException(failure);
+        return nodeClient.proposing(parts.get(number), pending.deadline, pending::judged).exceptionally(failure -> {
+            RuntimeException cause = RetryingNodeClient.apiException(failure);
             throw last || !(cause instanceof OutcomeUnknown) ? cause
                     : new NoLeader(cause.getMessage() + "; nothing was restored, because not all parts were sent");
         }).thenComposeAsync(outcome -> {
             if (outcome instanceof Outcome.Restored) {
-                validator.encryption().broughtBack("the restored backup", calls.node().state());
+                validator.encryption().broughtBack("the restored backup", nodeClient.node().state());
                 return CompletableFuture.completedFuture(CompletedWrite.of(outcome));
             } else if (outcome instanceof Outcome.NotRestored not) {
                 throw RejectedWrite.conflict(text(not.reason()));

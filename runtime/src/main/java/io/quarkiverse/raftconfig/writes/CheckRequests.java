@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
 import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
@@ -37,16 +37,16 @@ final class CheckRequests {
     }
 
     /** @param isSecret true for the names whose values the other applications must not get */
-    static Inquiry of(Write write, WriteContext context, Predicate<String> isSecret) {
+    static CheckRequest of(Write write, WriteContext context, Predicate<String> isSecret) {
         return of(topic(write, context), ApprovalWrite.proposalOf(write), write, context, isSecret);
     }
 
     /** Asks whether they could start, with no exception for a return to an earlier state. */
-    static Inquiry ofStart(Write write, WriteContext context, Predicate<String> isSecret) {
-        return of(Inquiry.Topic.NEXT_START, 0, write, context, isSecret);
+    static CheckRequest ofStart(Write write, WriteContext context, Predicate<String> isSecret) {
+        return of(CheckRequest.Topic.NEXT_START, 0, write, context, isSecret);
     }
 
-    private static Inquiry of(Inquiry.Topic topic, long proposal, Write write, WriteContext context,
+    private static CheckRequest of(CheckRequest.Topic topic, long proposal, Write write, WriteContext context,
             Predicate<String> isSecret) {
         Transaction transaction = write.transaction();
         boolean comparesFail = comparesFail(transaction, context);
@@ -57,7 +57,7 @@ final class CheckRequests {
         SortedSet<String> hidden = Stream.concat(changes.stream(), otherwise.stream()).map(Change::name)
                 .filter(name -> InternalNames.contain(name) || (isSecret.test(name) && !isCheckedUrl(name, write, context)))
                 .collect(Collectors.toCollection(TreeSet::new));
-        return new Inquiry(topic, context.stored().revision(), sent(changes, hidden, isSecret),
+        return new CheckRequest(topic, context.stored().revision(), sent(changes, hidden, isSecret),
                 sent(otherwise, hidden, isSecret),
                 hidden,
                 write.schedule().until() != null, proposal);
@@ -67,14 +67,15 @@ final class CheckRequests {
      * Hides the names of other applications from the holder of a token. Its writes have only its own properties, and their
      * author begins with its application.
      */
-    static CompletableFuture<Verdicts> hidingOtherApplications(Write write, CompletableFuture<Verdicts> verdicts) {
+    static CompletableFuture<CombinedCheckResults> hidingOtherApplications(Write write,
+            CompletableFuture<CombinedCheckResults> checkResults) {
         String by = write.transaction().by();
         String application = by.substring(0, Math.max(0, by.indexOf(FeedRequest.Write.NAME_END)));
         List<String> names = write.origin() != Write.Origin.FOLLOWER ? List.of() : write.concerned().map(Change::name).toList();
         if (names.isEmpty() || !names.stream().allMatch(name -> application.equals(ParsedName.of(name).profile()))) {
-            return verdicts;
+            return checkResults;
         }
-        return verdicts.thenApply(all -> all.seenBy(application))
+        return checkResults.thenApply(all -> all.seenBy(application))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(failure.getCause() instanceof Refused refused
                         ? CodedExceptions.refused(refused.violations().stream()
                                 .map(it -> ReasonCode.REJECTED_BY_APPLICATION
@@ -90,15 +91,15 @@ final class CheckRequests {
     }
 
     /** The other applications make the checks that the {@link WritePolicy} requires of this one. */
-    private static Inquiry.Topic topic(Write write, WriteContext context) {
+    private static CheckRequest.Topic topic(Write write, WriteContext context) {
         if (write.kind() instanceof RollbackWrite || UndoWrite.restoresState(write, context)) {
-            return Inquiry.Topic.TYPES;
+            return CheckRequest.Topic.TYPES;
         } else if (write.origin() == Write.Origin.FOLLOWER) {
-            return UndoWrite.isUndoOrRollback(write, context) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.NEW_VALUES;
+            return UndoWrite.isUndoOrRollback(write, context) ? CheckRequest.Topic.NEXT_START : CheckRequest.Topic.NEW_VALUES;
         } else if (write.kind() instanceof ChangeWrite || write.kind() instanceof ImportWrite) {
-            return Inquiry.Topic.NEW_VALUES;
+            return CheckRequest.Topic.NEW_VALUES;
         }
-        return write.requires(WriteRule.NEXT_START) ? Inquiry.Topic.NEXT_START : Inquiry.Topic.TYPES;
+        return write.requires(WriteRule.NEXT_START) ? CheckRequest.Topic.NEXT_START : CheckRequest.Topic.TYPES;
     }
 
     /** Whether the application gets the value of this secret without its passwords, to check the rest. */
@@ -119,7 +120,7 @@ final class CheckRequests {
         return changes.stream().map(it -> {
             String value = it.value();
             if (value != null && hidden.contains(it.name())) {
-                value = isOwnAndNoFlag(it.name(), value) ? Inquiry.NO_FLAG : SecretWrites.PLACEHOLDER;
+                value = isOwnAndNoFlag(it.name(), value) ? CheckRequest.NO_FLAG : SecretWrites.PLACEHOLDER;
             } else if (value != null && isSecret.test(it.name())) {
                 value = EmbeddedPasswords.replaced(value);
             }

@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowersWrites;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerWritePolicy;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -50,7 +50,7 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
  */
 public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> writer, Supplier<PublishedState> state)
         implements
-            FollowersWrites {
+            FollowerWritePolicy {
 
     private static final String ANYONE = "follower";
 
@@ -70,7 +70,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
             Write write = permitted(named, Duration.ofMillis(timeoutMillis))
                     .with(Write.Option.DRY_RUN, purpose == Purpose.DRY_RUN);
             return writer.get().recheck().check(write, (StampedCommand) accepted, purpose == Purpose.COPY)
-                    .thenApply(verdicts -> new Accepted(accepted, verdicts));
+                    .thenApply(checkResults -> new Accepted(accepted, checkResults));
         }).exceptionally(failure -> {
             throw forFollower(RequestFailedException.unwrapped(failure));
         });

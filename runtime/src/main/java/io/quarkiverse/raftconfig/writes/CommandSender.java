@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.writes;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
  *
  * @param restart takes a write through all steps again
  */
-record CommandSender(NodeCalls calls, CommandEncoder encoder, SecretWrites secrets, WriteContextReader reader,
+record CommandSender(RetryingNodeClient nodeClient, CommandEncoder encoder, SecretWrites secrets, WriteContextReader reader,
         RetryDetector retries,
         Function<PendingWrite, CompletableFuture<CompletedWrite>> restart) {
 
@@ -30,7 +30,7 @@ record CommandSender(NodeCalls calls, CommandEncoder encoder, SecretWrites secre
                         pending.deadline)
                 : CompletableFuture.completedFuture(command);
         CompletableFuture<Outcome> applied = encrypted
-                .thenCompose(encoded -> calls.proposingOnce(encoded, pending.deadline, pending::judged));
+                .thenCompose(encoded -> nodeClient.proposingOnce(encoded, pending.deadline, pending::judged));
         // The outcome arrives on the event loop. Only the result of a plain write is cheap enough to be computed there.
         return applied.thenCompose(outcome -> write.isPlain() && outcome instanceof Outcome.Applied
                 ? complete(pending, command, outcome, context)
@@ -54,7 +54,7 @@ record CommandSender(NodeCalls calls, CommandEncoder encoder, SecretWrites secre
             throw WriteErrors.compareFailed((Transaction) command, applied);
         }
         pending.outcome = outcome;
-        PublishedState after = calls.node().state();
+        PublishedState after = nodeClient.node().state();
         write.kind().committed(write, context.encryption(), after);
         return CompletableFuture.completedFuture(OutcomeDecoder.decode(write, outcome, context, after.visible()));
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
@@ -21,25 +21,26 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
  * @param rolledBack the changes of a rollback; null for other writes, and if the history no longer shows them
  * @param plans what a rollback does to plans; empty for other writes
  * @param cancelled the plans that the write has ended
- * @param verdicts of the other applications
+ * @param checkResults of the other applications
  * @param startProblems why applications could not start in the state that a rollback or an undo restores
  */
 public record CompletedWrite(Outcome outcome, @Nullable Proposal proposal, @Nullable List<PropertyChange> rolledBack,
-        List<PlanEvent> plans, List<PlannedChange> cancelled, Verdicts verdicts, List<CodedViolation> startProblems) {
+        List<PlanEvent> plans, List<PlannedChange> cancelled, CombinedCheckResults checkResults,
+        List<CodedViolation> startProblems) {
 
     static CompletedWrite of(Outcome outcome) {
-        return new CompletedWrite(outcome, null, null, List.of(), List.of(), Verdicts.NOT_ASKED, List.of());
+        return new CompletedWrite(outcome, null, null, List.of(), List.of(), CombinedCheckResults.NOT_ASKED, List.of());
     }
 
     static CompletedWrite of(Proposal proposal, boolean repeated) {
         return new CompletedWrite(new Outcome.Applied(proposal.revision(), true, List.of(), repeated), proposal, null,
                 List.of(),
                 List.of(),
-                Verdicts.NOT_ASKED, List.of());
+                CombinedCheckResults.NOT_ASKED, List.of());
     }
 
     static CompletedWrite of(Outcome.RolledBack outcome, @Nullable List<PropertyChange> changes, List<PlanEvent> plans) {
-        return new CompletedWrite(outcome, null, changes, plans, List.of(), Verdicts.NOT_ASKED, List.of());
+        return new CompletedWrite(outcome, null, changes, plans, List.of(), CombinedCheckResults.NOT_ASKED, List.of());
     }
 
     /** For a retry whose first results were found in the history. */
@@ -48,14 +49,14 @@ public record CompletedWrite(Outcome outcome, @Nullable Proposal proposal, @Null
     }
 
     CompletedWrite cancelling(List<PlannedChange> ended) {
-        return new CompletedWrite(outcome, proposal, rolledBack, plans, ended, verdicts, startProblems);
+        return new CompletedWrite(outcome, proposal, rolledBack, plans, ended, checkResults, startProblems);
     }
 
     CompletedWrite with(Outcome other) {
-        return new CompletedWrite(other, proposal, rolledBack, plans, cancelled, verdicts, startProblems);
+        return new CompletedWrite(other, proposal, rolledBack, plans, cancelled, checkResults, startProblems);
     }
 
-    CompletedWrite with(Verdicts received, List<CodedViolation> problems) {
+    CompletedWrite with(CombinedCheckResults received, List<CodedViolation> problems) {
         return new CompletedWrite(outcome, proposal, rolledBack, plans, cancelled, received, problems);
     }
 

@@ -41,7 +41,7 @@ public final class DriftSearch {
         this.marks = marks;
         ClientVisibleState state = marks.state;
         ImportSourceMarks.LastImport last = marks.last;
-        this.base = state.lastingAt(last == null ? state.revision() : Math.max(last.revision(), state.oldestRevision() - 1));
+        this.base = state.permanentAt(last == null ? state.revision() : Math.max(last.revision(), state.oldestRevision() - 1));
         this.lost = last == null ? 0 : last.count() - marks.markedIn(base).count();
         state.plans().forEach(it -> plans.put(it.name(), it));
         marks.history().forEach(made -> made.changes().forEach(it -> lastChanges.putIfAbsent(it.name(), made)));

@@ -3,14 +3,14 @@ package io.quarkiverse.raftconfig.writes;
 import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Finds the outcome that a write would have, without making it. On a follower, a member checks the write too. */
-record DryRunner(NodeCalls calls, WriteValidator validator, CommandEncoder encoder) {
+record DryRunner(RetryingNodeClient nodeClient, WriteValidator validator, CommandEncoder encoder) {
 
     /** Ends a dry run, and a write that has nothing to send. */
     CompletableFuture<CompletedWrite> answerWithoutSending(PendingWrite pending, WriteContext context,
@@ -31,7 +31,8 @@ record DryRunner(NodeCalls calls, WriteValidator validator, CommandEncoder encod
      */
     <R> CompletableFuture<R> requireChecksOfMember(PendingWrite pending, WriteContext context, Pipeline<R> next) {
         Write write = pending.write;
-        if (!calls.node().isFollower() || !new UsageRules(validator, write, context, pending.verdicts).rejectsUnchecked()) {
+        if (!nodeClient.node().isFollower()
+                || !new UsageRules(validator, write, context, pending.checkResults).rejectsUnchecked()) {
             return next.run(pending, context);
         }
         return checkOnMember(pending, encoder.encode(write, context), context)
@@ -41,7 +42,7 @@ record DryRunner(NodeCalls calls, WriteValidator validator, CommandEncoder encod
     /** The outcome that the changes would have now. */
     CompletableFuture<Outcome> preview(PendingWrite pending, WriteContext context) {
         StampedCommand command = encoder.encode(pending.write, context);
-        CompletableFuture<WriteContext> accepted = !calls.node().isFollower() ? CompletableFuture.completedFuture(context)
+        CompletableFuture<WriteContext> accepted = !nodeClient.node().isFollower() ? CompletableFuture.completedFuture(context)
                 : checkOnMember(pending, command, context);
         return accepted.thenApply(checked -> {
             String full = new StoreCapacity(validator.limits().store()).refusal(command, checked.stored());
@@ -56,11 +57,11 @@ record DryRunner(NodeCalls calls, WriteValidator validator, CommandEncoder encod
 
     /** On a follower: a member makes a dry run of {@code command}, and asks the applications. */
     private CompletableFuture<WriteContext> checkOnMember(PendingWrite pending, StampedCommand command, WriteContext context) {
-        return calls
+        return nodeClient
                 .readingForDryRun(SecretWrites.withPlaceholders(command, context.secretsIn(pending.write)), pending.deadline,
                         pending::judged)
                 .thenApplyAsync(later -> {
-                    new UsageRules(validator, pending.write, context, pending.verdicts).requireChecks();
+                    new UsageRules(validator, pending.write, context, pending.checkResults).requireChecks();
                     return context;
                 }, pending.others);
     }

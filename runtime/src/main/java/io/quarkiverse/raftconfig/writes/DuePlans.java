@@ -67,7 +67,7 @@ public final class DuePlans {
      * @param state of this node
      * @param leads whether this node is the leader
      * @param writer needed for the first plan that is due
-     * @param stops as {@link io.quarkiverse.raftconfig.cluster.node.Node#stops}
+     * @param stops as {@link io.quarkiverse.raftconfig.cluster.node.MemberNode#stops}
      */
     public DuePlans(Supplier<PublishedState> state, BooleanSupplier leads, Supplier<Writer> writer, SecretEncryption encryption,
             Supplier<Clocks> clocks, IntSupplier stops, Timer timer) {

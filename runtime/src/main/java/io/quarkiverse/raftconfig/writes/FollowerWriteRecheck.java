@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
@@ -14,7 +14,8 @@ import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
  * Takes the write of a follower through the checking steps of the {@link Writer} again, on a member. It sends nothing: the
  * command that goes to the leader is the follower's own.
  */
-record FollowerWriteRecheck(NodeCalls calls, WriteValidator validator, RuleStages rules, WriteContextReader reader,
+record FollowerWriteRecheck(RetryingNodeClient nodeClient, WriteValidator validator, RuleStages rules,
+        WriteContextReader reader,
         OtherApplicationsCheck applications) {
 
     /**
@@ -22,20 +23,21 @@ record FollowerWriteRecheck(NodeCalls calls, WriteValidator validator, RuleStage
      * @param isCopy whether the follower has sent it before, maybe to another member, which may still make it
      * @return the verdicts of the other applications
      */
-    CompletableFuture<Verdicts> check(Write write, StampedCommand command, boolean isCopy) {
-        return rules.checkBeforeRead(new PendingWrite(write, calls), reader.local(),
+    CompletableFuture<CombinedCheckResults> check(Write write, StampedCommand command, boolean isCopy) {
+        return rules.checkBeforeRead(new PendingWrite(write, nodeClient), reader.local(),
                 (checked, local) -> reader.readIfNeeded(checked, local, (pending, context) -> {
                     if (context.stored().remembers(command)) {
                         // It is a retry, which the state answers with the first outcome.
-                        return verdicts(pending, context);
+                        return checkResults(pending, context);
                     }
                     return isCopy ? checkCopy(pending, context) : rules.checkAfterRead(pending, context, this::ask);
                 }));
     }
 
     /** Other applications are asked again only if the write must not be made without their checks. */
-    private CompletableFuture<Verdicts> checkCopy(PendingWrite pending, WriteContext context) {
-        Pipeline<Verdicts> next = validator.limits().rejectsUnchecked() ? this::ask : FollowerWriteRecheck::verdicts;
+    private CompletableFuture<CombinedCheckResults> checkCopy(PendingWrite pending, WriteContext context) {
+        Pipeline<CombinedCheckResults> next = validator.limits().rejectsUnchecked() ? this::ask
+                : FollowerWriteRecheck::checkResults;
         return CompletableFuture.completedFuture(context).thenCompose(same -> rules.checkAfterRead(pending, same, next))
                 .exceptionallyCompose(failure -> {
                     Throwable cause = failure.getCause();
@@ -46,11 +48,11 @@ record FollowerWriteRecheck(NodeCalls calls, WriteValidator validator, RuleStage
                 });
     }
 
-    private CompletableFuture<Verdicts> ask(PendingWrite pending, WriteContext context) {
-        return applications.ask(pending, context, FollowerWriteRecheck::verdicts);
+    private CompletableFuture<CombinedCheckResults> ask(PendingWrite pending, WriteContext context) {
+        return applications.ask(pending, context, FollowerWriteRecheck::checkResults);
     }
 
-    private static CompletableFuture<Verdicts> verdicts(PendingWrite pending, WriteContext context) {
-        return CompletableFuture.completedFuture(pending.verdicts);
+    private static CompletableFuture<CombinedCheckResults> checkResults(PendingWrite pending, WriteContext context) {
+        return CompletableFuture.completedFuture(pending.checkResults);
     }
 }

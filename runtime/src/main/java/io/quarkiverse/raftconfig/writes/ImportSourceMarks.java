@@ -45,7 +45,7 @@ public final class ImportSourceMarks {
         this.source = source;
         this.state = state;
         this.names = names;
-        this.now = state.lastingAt(state.revision());
+        this.now = state.permanentAt(state.revision());
         Stream<LastImport> inHistory = history().filter(it -> source.hasMarked(it.comment()))
                 .filter(it -> it.changes().stream().anyMatch(change -> source.covers(change.name()))).limit(1)
                 .map(it -> new LastImport(it.revision(), source.countIn(it.comment())));

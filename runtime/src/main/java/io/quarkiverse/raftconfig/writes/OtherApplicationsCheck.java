@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 import io.smallrye.mutiny.Uni;
 
 /** {@link WriteRule#OTHER_APPLICATIONS}: asks the other applications of the cluster whether they can use the new values. */
-record OtherApplicationsCheck(NodeCalls calls, WriteValidator validator, RuleStages rules) {
+record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator validator, RuleStages rules) {
 
     /** Asks them, and checks the rules that need their verdicts. */
     <R> CompletableFuture<R> ask(PendingWrite pending, WriteContext context, Pipeline<R> next) {
@@ -23,12 +23,12 @@ record OtherApplicationsCheck(NodeCalls calls, WriteValidator validator, RuleSta
         if (!write.requires(WriteRule.OTHER_APPLICATIONS)) {
             return next.run(pending, context);
         }
-        return verdicts(write, context, pending.deadline).thenAccept(verdicts -> {
-            pending.judged(verdicts);
+        return checkResults(write, context, pending.deadline).thenAccept(checkResults -> {
+            pending.judged(checkResults);
             rules.check(pending, context, WriteRule.Stage.AFTER_VERDICTS);
         }).thenAcceptBoth(startProblems(write, context, pending.deadline), (accepted, start) -> {
             pending.startProblems = start.violations();
-            pending.judged(pending.verdicts.withGapsOf(start));
+            pending.judged(pending.checkResults.withGapsOf(start));
         }).thenCompose(asked -> next.run(pending, context));
     }
 
@@ -42,7 +42,7 @@ record OtherApplicationsCheck(NodeCalls calls, WriteValidator validator, RuleSta
     boolean needCurrentState(Write write, WriteContext local) {
         Transaction transaction = write.transaction();
         return !transaction.compares().isEmpty() && write.requires(WriteRule.OTHER_APPLICATIONS)
-                && calls.node() instanceof MemberNode member && member.knowsOtherBuilds()
+                && nodeClient.node() instanceof MemberNode member && member.knowsOtherBuilds()
                 && (UndoWrite.isUndoOrRollback(write, local) || !transaction.otherwise().isEmpty()
                         || CheckRequests.comparesFail(transaction, local));
     }
@@ -50,30 +50,32 @@ record OtherApplicationsCheck(NodeCalls calls, WriteValidator validator, RuleSta
     /** What {@link WriteRule#OTHER_APPLICATIONS} and {@link WriteRule#KNOWN_NAMES} would find. */
     Uni<List<CodedViolation>> problems(Write write, WriteContext context) {
         return Uni.createFrom()
-                .completionStage(() -> verdicts(write.with(Write.Option.DRY_RUN), context, calls.deadline(write.timeout())))
-                .invoke(verdicts -> new UsageRules(validator, write, context, verdicts).checkKnown())
+                .completionStage(
+                        () -> checkResults(write.with(Write.Option.DRY_RUN), context, nodeClient.deadline(write.timeout())))
+                .invoke(checkResults -> new UsageRules(validator, write, context, checkResults).checkKnown())
                 .replaceWith(List.<CodedViolation> of())
                 .onFailure(Refused.class).recoverWithItem(refused -> CodedExceptions.violationsOf(refused));
     }
 
-    private CompletableFuture<Verdicts> verdicts(Write write, WriteContext context, Deadline deadline) {
+    private CompletableFuture<CombinedCheckResults> checkResults(Write write, WriteContext context, Deadline deadline) {
         return CheckRequests.hidingOtherApplications(write,
-                calls.askingOthers(() -> CheckRequests.of(write, context, context.secretsIn(write)),
+                nodeClient.askingOthers(() -> CheckRequests.of(write, context, context.secretsIn(write)),
                         write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline));
     }
 
     /** A return to an earlier state is allowed even if it prevents a start. Then the HTTP response has a warning. */
-    private CompletableFuture<Verdicts> startProblems(Write write, WriteContext context, Deadline deadline) {
+    private CompletableFuture<CombinedCheckResults> startProblems(Write write, WriteContext context, Deadline deadline) {
         boolean mayBeRollback = write.kind() instanceof RollbackWrite || write.kind() instanceof ApprovalWrite;
         if (write.origin() != Write.Origin.HTTP || (!mayBeRollback && !UndoWrite.restoresState(write, context))) {
-            return CompletableFuture.completedFuture(Verdicts.NOT_ASKED);
+            return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
         }
-        CompletableFuture<Verdicts> ofOthers = calls.askingOthers(
+        CompletableFuture<CombinedCheckResults> ofOthers = nodeClient.askingOthers(
                 () -> CheckRequests.ofStart(write, context, context.secretsIn(write)), false, true,
                 deadline);
         List<CodedViolation> own = new NextStartRule(validator.values()).problems(write, context);
-        return ofOthers.handle((verdicts, failure) -> failure != null && failure.getCause() instanceof Refused refused
-                ? Verdicts.NOT_ASKED.alsoRejected(CodedExceptions.violationsOf(refused))
-                : failure == null ? verdicts : Verdicts.NOT_ASKED).thenApply(verdicts -> verdicts.alsoRejected(own));
+        return ofOthers.handle((checkResults, failure) -> failure != null && failure.getCause() instanceof Refused refused
+                ? CombinedCheckResults.NOT_ASKED.alsoRejected(CodedExceptions.violationsOf(refused))
+                : failure == null ? checkResults : CombinedCheckResults.NOT_ASKED)
+                .thenApply(checkResults -> checkResults.alsoRejected(own));
     }
 }

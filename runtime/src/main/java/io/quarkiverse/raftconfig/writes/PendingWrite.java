@@ -5,9 +5,9 @@ import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 
@@ -20,7 +20,7 @@ final class PendingWrite {
     /** Threads that may block. */
     final Executor others;
     /** Of the other applications. */
-    volatile Verdicts verdicts = Verdicts.NOT_ASKED;
+    volatile CombinedCheckResults checkResults = CombinedCheckResults.NOT_ASKED;
 
     /** See {@link CompletedWrite#startProblems}. */
     volatile List<CodedViolation> startProblems = List.of();
@@ -37,14 +37,14 @@ final class PendingWrite {
     volatile @Nullable Outcome outcome;
 
     /** Call this on the thread of the API's caller. */
-    PendingWrite(Write asked, NodeCalls calls) {
+    PendingWrite(Write asked, RetryingNodeClient nodeClient) {
         this.asked = asked;
         this.write = asked;
-        this.deadline = calls.deadline(asked.timeout());
-        this.others = calls.thread().others();
+        this.deadline = nodeClient.deadline(asked.timeout());
+        this.others = nodeClient.thread().others();
     }
 
-    void judged(Verdicts received) {
-        verdicts = received;
+    void judged(CombinedCheckResults received) {
+        checkResults = received;
     }
 }

@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.writes;
 
 import java.util.concurrent.CompletableFuture;
 
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Stores a write that needs the approval of a second person as a proposal. */
-record ProposalWriter(NodeCalls calls, DryRunner dryRuns, CommandSender sender) {
+record ProposalWriter(RetryingNodeClient nodeClient, DryRunner dryRuns, CommandSender sender) {
 
     /** Ends a write that {@link WriteRule#APPROVAL} has turned into a proposal. */
     CompletableFuture<CompletedWrite> storeForApproval(PendingWrite pending, WriteContext context,
@@ -29,7 +29,7 @@ record ProposalWriter(NodeCalls calls, DryRunner dryRuns, CommandSender sender) 
             throw new RejectedWrite(RejectedWrite.Reason.NOT_FOUND,
                     "There is no property " + PropertyName.shortened(write.transaction().changes(), Change::name));
         }
-        return calls.raisingFeatureLevel(write.kind().proposalFeatureLevel(), pending.deadline)
+        return nodeClient.raisingFeatureLevel(write.kind().proposalFeatureLevel(), pending.deadline)
                 .thenComposeAsync(obstacle -> {
                     if (!obstacle.isEmpty()) {
                         throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT, ReasonCode.APPROVAL_UNAVAILABLE.of(obstacle));

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionMismatch;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
  *
  * @param keysAgeMillis how long a key is remembered
  */
-record RetryDetector(NodeCalls calls, long keysAgeMillis) {
+record RetryDetector(RetryingNodeClient nodeClient, long keysAgeMillis) {
 
     /** Ends a retry with its first result. It is not checked again, but the applications say who uses its values. */
     CompletableFuture<CompletedWrite> answerRetry(PendingWrite pending, WriteContext context, Pipeline<CompletedWrite> next) {
@@ -34,15 +34,15 @@ record RetryDetector(NodeCalls calls, long keysAgeMillis) {
         if (first == null) {
             return next.run(pending, context);
         }
-        return calls
-                .askingOthers(() -> Inquiry.ofUsage(calls.node().state().revision(), first.names()), false, true,
+        return nodeClient
+                .askingOthers(() -> CheckRequest.ofUsage(nodeClient.node().state().revision(), first.names()), false, true,
                         pending.deadline)
                 .thenAccept(pending::judged).thenApply(asked -> first);
     }
 
     /** A node with the token of one application has idempotency keys of its own, and does not see those of others. */
     Write withScopedKey(Write write) {
-        TokenScope scope = calls.scope();
+        TokenScope scope = nodeClient.scope();
         String key = write.transaction().idempotencyKey();
         return scope == null || key == null ? write : write.with(write.transaction().withKey(scope.keyOf(key)));
     }

@@ -195,7 +195,7 @@ public final class RollbackWrite extends WriteKind {
         } else if (!state.reaches(toRevision)) {
             return context.encryption().names().haveApprovals() ? made : null;
         }
-        ConfigTable afterEnds = state.lastingAt(toRevision);
+        ConfigTable afterEnds = state.permanentAt(toRevision);
         return state.diff(toRevision, revision, prefix).stream().allMatch(it -> afterEnds.get(it.name())
                 .map(Property::value).equals(Optional.ofNullable(it.after()).map(Property::value))) ? made : null;
     }

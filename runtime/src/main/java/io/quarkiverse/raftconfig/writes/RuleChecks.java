@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.RevisionMismatch;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -45,8 +45,8 @@ final class RuleChecks {
     }
 
     /** Throws if {@code write} violates {@code rule}. Returns the write, to which the rule may have added something. */
-    Write apply(WriteRule rule, Write write, WriteContext context, Verdicts verdicts) {
-        UsageRules usage = new UsageRules(validator, write, context, verdicts);
+    Write apply(WriteRule rule, Write write, WriteContext context, CombinedCheckResults checkResults) {
+        UsageRules usage = new UsageRules(validator, write, context, checkResults);
         return switch (rule) {
             case TIMES -> passing(write, () -> checkTimes(write, context));
             case KEY -> passing(write, () -> requireKey(write));
@@ -70,7 +70,7 @@ final class RuleChecks {
             case OTHER_APPLICATIONS -> write;
             case KNOWN_NAMES -> passing(write, usage::checkKnown);
             case USED_NAMES -> passing(write, usage::checkUsed);
-            case READABLE_SECRETS -> passing(write, () -> secretReaders.check(write, context, verdicts));
+            case READABLE_SECRETS -> passing(write, () -> secretReaders.check(write, context, checkResults));
             case CHECKED -> passing(write, usage::requireChecks);
             case TRIABLE -> passing(write, usage::checkTriable);
         };

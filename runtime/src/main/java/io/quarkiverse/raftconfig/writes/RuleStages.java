@@ -35,7 +35,7 @@ record RuleStages(RuleChecks checks) {
         for (WriteRule rule : pending.write.rules()) {
             if (rule.stage() == stage && (rule != WriteRule.NEXT_START || pending.dependsOnState)) {
                 pending.rule = rule;
-                pending.write = checks.apply(rule, pending.write, context, pending.verdicts);
+                pending.write = checks.apply(rule, pending.write, context, pending.checkResults);
             }
         }
         pending.rule = null;

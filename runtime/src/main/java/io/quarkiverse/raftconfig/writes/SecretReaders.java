@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
@@ -37,35 +37,35 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 /** Finds the running applications that read a secret, and could not decrypt it. May block. */
 record SecretReaders(Node node, WriteValidator validator) {
     /** {@link WriteRule#READABLE_SECRETS}. */
-    void check(Write write, WriteContext context, Verdicts verdicts) {
+    void check(Write write, WriteContext context, CombinedCheckResults checkResults) {
         List<String> names = write.concerned().filter(it -> it.value() != null).map(Change::name)
                 .filter(context.secretsIn(write)).distinct().toList();
         if (write.is(Write.Option.ACCEPTS_UNREADABLE)) {
             write.rights().requireAdmin("a write with unreadable=accept");
             return;
         }
-        WriteErrors.refuse(names.isEmpty() ? List.of() : withheld(names, context, verdicts));
+        WriteErrors.refuse(names.isEmpty() ? List.of() : withheld(names, context, checkResults));
         WriteErrors.refuse(write.changes().filter(it -> it.value() == null).map(Change::name)
-                .flatMap(name -> Stream.ofNullable(revealedBy(name, context, verdicts))).toList());
+                .flatMap(name -> Stream.ofNullable(revealedBy(name, context, checkResults))).toList());
         if (!names.isEmpty() && write.kind() instanceof RollbackWrite rollback) {
             WriteErrors.refuse(keysAt(rollback, context).entrySet().stream()
-                    .flatMap(it -> withoutKey(it.getKey(), it.getValue(), verdicts).stream()).toList());
+                    .flatMap(it -> withoutKey(it.getKey(), it.getValue(), checkResults).stream()).toList());
         } else if (!names.isEmpty()) {
             EncryptionKey key = validator.encryption().choose(context.stored()).key();
-            WriteErrors.refuse(key == null ? List.of() : withoutKey(key.id(), names, verdicts));
+            WriteErrors.refuse(key == null ? List.of() : withoutKey(key.id(), names, checkResults));
         }
     }
 
     /** The shared secrets among {@code names} that an application reads although one of its tokens excludes them. */
-    private List<CodedViolation> withheld(List<String> names, WriteContext context, Verdicts verdicts) {
+    private List<CodedViolation> withheld(List<String> names, WriteContext context, CombinedCheckResults checkResults) {
         List<TokenScope> scopes = StoredToken.in(context.stored()).stream().map(StoredToken::scope).toList();
         List<CodedViolation> violations = new ArrayList<>();
         for (String name : names) {
             Set<String> excluded = scopes.stream().filter(it -> it.excludesSecret(name)).map(TokenScope::application)
                     .collect(Collectors.toSet());
-            List<String> readers = caveats().keySet().stream()
-                    .filter(build -> excluded.contains(build.application()) && reads(build, name, verdicts))
-                    .map(Build::application).distinct().toList();
+            List<String> readers = buildConstraints().keySet().stream()
+                    .filter(build -> excluded.contains(build.application()) && reads(build, name, checkResults))
+                    .map(ApplicationBuild::application).distinct().toList();
             if (!readers.isEmpty() && violations.size() < WriteValidator.IMPORT_VIOLATIONS_MAX) {
                 violations.add(ReasonCode.SECRET_WITHHELD.of(PropertyName.shortened(readers, it -> it))
                         .at(PropertyName.printable(name)));
@@ -75,13 +75,13 @@ record SecretReaders(Node node, WriteValidator validator) {
     }
 
     /** Null unless the removal of the own property {@code name} leaves its application with a shared secret that it lacks. */
-    private @Nullable CodedViolation revealedBy(String name, WriteContext context, Verdicts verdicts) {
+    private @Nullable CodedViolation revealedBy(String name, WriteContext context, CombinedCheckResults checkResults) {
         String application = ParsedName.of(name).profile();
         String plain = ParsedName.of(name).withoutProfile();
         if (application == null || context.visible().find(name) == null) {
             return null;
         }
-        return verdicts.findings(name).entrySet().stream()
+        return checkResults.propertyResults(name).entrySet().stream()
                 .filter(it -> it.getKey().application().equals(application) && it.getValue().usage().isUsed())
                 .flatMap(it -> Stream.concat(it.getKey().profiles().stream().filter(profile -> !profile.equals(application))
                         .map(profile -> ParsedName.withProfile(profile, plain)), Stream.of(plain))
@@ -107,13 +107,15 @@ record SecretReaders(Node node, WriteValidator validator) {
         return names;
     }
 
-    /** @param verdicts of the other applications about these {@code names} */
-    List<CodedViolation> withoutKey(int keyId, Collection<String> names, Verdicts verdicts) {
-        List<Build> lacking = caveats().entrySet().stream().filter(it -> !it.getValue().keys().contains(keyId))
+    /** @param checkResults of the other applications about these {@code names} */
+    List<CodedViolation> withoutKey(int keyId, Collection<String> names, CombinedCheckResults checkResults) {
+        List<ApplicationBuild> lacking = buildConstraints().entrySet().stream()
+                .filter(it -> !it.getValue().keys().contains(keyId))
                 .map(Map.Entry::getKey).toList();
         List<CodedViolation> violations = new ArrayList<>();
         for (String name : names) {
-            List<String> readers = lacking.stream().filter(build -> reads(build, name, verdicts)).map(Build::application)
+            List<String> readers = lacking.stream().filter(build -> reads(build, name, checkResults))
+                    .map(ApplicationBuild::application)
                     .distinct().toList();
             if (!readers.isEmpty() && violations.size() < WriteValidator.IMPORT_VIOLATIONS_MAX) {
                 violations.add(ReasonCode.SECRET_UNREADABLE
@@ -125,22 +127,22 @@ record SecretReaders(Node node, WriteValidator validator) {
     }
 
     /** A build that has not answered may read the name. So may one that owns it, by code that has not run yet. */
-    private boolean reads(Build build, String name, Verdicts verdicts) {
+    private boolean reads(ApplicationBuild build, String name, CombinedCheckResults checkResults) {
         String profile = ParsedName.of(name).profile();
         if (!build.mayRead(profile)) {
             return false;
         } else if (build.application().equals(profile)) {
             return true;
-        } else if (verdicts.byBuild() == null || !verdicts.byBuild().containsKey(build)) {
+        } else if (checkResults.byBuild() == null || !checkResults.byBuild().containsKey(build)) {
             // It was not asked, because it is the build on this member.
             return validator.values().whyUnused(name) == null;
         }
-        Finding finding = verdicts.findings(name).get(build);
-        return finding == null || (finding.usage().isUsed() && finding.usage().shadowedBy() == null);
+        PropertyCheckResult propertyResult = checkResults.propertyResults(name).get(build);
+        return propertyResult == null || (propertyResult.usage().isUsed() && propertyResult.usage().shadowedBy() == null);
     }
 
     /** A follower knows none. */
-    private SortedMap<Build, Caveats> caveats() {
-        return node instanceof MemberNode member ? member.caveats() : Collections.emptySortedMap();
+    private SortedMap<ApplicationBuild, BuildConstraints> buildConstraints() {
+        return node instanceof MemberNode member ? member.buildConstraints() : Collections.emptySortedMap();
     }
 }

@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption.Choice;
@@ -40,13 +40,13 @@ final class SecretWrites {
     private static final Duration MEETING = Duration.ofSeconds(5);
 
     private final Deadline meeting;
-    private final NodeCalls calls;
+    private final RetryingNodeClient nodeClient;
     private final Node node;
     private final SecretEncryption encryption;
 
-    SecretWrites(NodeCalls calls, SecretEncryption encryption) {
-        this.calls = calls;
-        this.node = calls.node();
+    SecretWrites(RetryingNodeClient nodeClient, SecretEncryption encryption) {
+        this.nodeClient = nodeClient;
+        this.node = nodeClient.node();
         this.meeting = Deadline.after(MEETING, node);
         this.encryption = encryption;
     }
@@ -55,7 +55,7 @@ final class SecretWrites {
     CompletableFuture<Transaction> encrypted(Transaction transaction, Write write, WriteContext context, Deadline deadline) {
         // Leaves half of the time for the write itself.
         long halfAtMillis = node.nowMillis() + deadline.leftMillis() / 2;
-        boolean isRequired = (write.is(Write.Option.SECRET) || node.status().reads(FeatureLevel.LASTING_SECRETS))
+        boolean isRequired = (write.is(Write.Option.SECRET) || node.status().reads(FeatureLevel.NO_SECRET_DOWNGRADE))
                 && SecretEncryption.hasSecret(transaction, context.markedIn(write));
         return encrypted(transaction, context.secretsIn(write), isRequired, deadline,
                 new Deadline(node, Math.min(meeting.atMillis(), halfAtMillis)));
@@ -76,12 +76,14 @@ final class SecretWrites {
         Choice choice = encryption.choose(node.state());
         EncryptionKey key = encryption.isOn() ? choice.key() : encryption.keyInUse(node.state());
         if (key == null && choice.isEarly() && !waiting.isOver()) {
-            return NodeCalls.afterPause().thenCompose(passed -> encrypted(transaction, names, isRequired, deadline, waiting));
+            return RetryingNodeClient.afterPause()
+                    .thenCompose(passed -> encrypted(transaction, names, isRequired, deadline, waiting));
         } else if (key == null) {
             return CompletableFuture.completedFuture(inClearText(transaction, isRequired,
                     Objects.requireNonNullElse(choice.obstacle(), "quarkus.raft-config.secrets.key is not set on this node")));
         }
-        return calls.raisingFeatureLevel(isRequired ? FeatureLevel.LASTING_SECRETS : FeatureLevel.ENCRYPTED_VALUES, deadline)
+        return nodeClient
+                .raisingFeatureLevel(isRequired ? FeatureLevel.NO_SECRET_DOWNGRADE : FeatureLevel.ENCRYPTED_VALUES, deadline)
                 .thenApply(obstacle -> obstacle.isEmpty() ? bounded(SecretEncryption.encrypted(transaction, key, names))
                         : inClearText(transaction, isRequired, obstacle));
     }

@@ -16,9 +16,9 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption.Choice;
@@ -39,7 +39,7 @@ import io.quarkiverse.raftconfig.raft.FeatureLevel;
  *
  * @param acceptsUnreadable whether to go on although a running application that reads a secret lacks the key
  */
-public record StoredSecrets(NodeCalls calls, WriteValidator validator, boolean acceptsUnreadable) {
+public record StoredSecrets(RetryingNodeClient nodeClient, WriteValidator validator, boolean acceptsUnreadable) {
 
     /** The most bytes of encrypted values in one transaction. */
     private static final long BYTES_MAX = 4 << 20;
@@ -58,13 +58,13 @@ public record StoredSecrets(NodeCalls calls, WriteValidator validator, boolean a
      * @param by the caller; empty if unknown
      */
     public CompletableFuture<Done> encrypt(String by, Duration timeout) {
-        return encrypt(by, 0, calls.deadline(timeout), calls.thread().others()).toCompletableFuture();
+        return encrypt(by, 0, nodeClient.deadline(timeout), nodeClient.thread().others()).toCompletableFuture();
     }
 
     private CompletionStage<Done> encrypt(String by, int count, Deadline deadline, Executor others) {
-        return calls.reading(ReadOptions.LINEARIZABLE, deadline).thenCompose(state -> {
+        return nodeClient.reading(ReadOptions.LINEARIZABLE, deadline).thenCompose(state -> {
             EncryptionKey key = key(state);
-            return calls.raisingFeatureLevel(FeatureLevel.ENCRYPTED_VALUES, deadline).thenApplyAsync(obstacle -> {
+            return nodeClient.raisingFeatureLevel(FeatureLevel.ENCRYPTED_VALUES, deadline).thenApplyAsync(obstacle -> {
                 if (!obstacle.isEmpty()) {
                     throw RejectedWrite.conflict(obstacle);
                 }
@@ -83,9 +83,9 @@ public record StoredSecrets(NodeCalls calls, WriteValidator validator, boolean a
         if (acceptsUnreadable || names.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        return calls.askingOthers(() -> Inquiry.ofUsage(state.revision(), names.stream()), false, true, deadline)
-                .thenAccept(verdicts -> WriteErrors
-                        .refuse(new SecretReaders(calls.node(), validator).withoutKey(key.id(), names, verdicts)));
+        return nodeClient.askingOthers(() -> CheckRequest.ofUsage(state.revision(), names.stream()), false, true, deadline)
+                .thenAccept(checkResults -> WriteErrors
+                        .refuse(new SecretReaders(nodeClient.node(), validator).withoutKey(key.id(), names, checkResults)));
     }
 
     private SecretEncryption encryption() {
@@ -143,7 +143,7 @@ public record StoredSecrets(NodeCalls calls, WriteValidator validator, boolean a
         Transaction transaction = new Transaction(Transaction.Stamp.NONE.keeping(HistoryLimits.NOTHING), by,
                 changes.isEmpty() ? null : "encrypted with key " + key, null, changes);
         // A mismatch means that a secret was written meanwhile: the caller tries again.
-        return calls.proposingOnce(transaction, deadline, verdicts -> {
+        return nodeClient.proposingOnce(transaction, deadline, checkResults -> {
         })
                 .thenApply(outcome -> outcome instanceof Outcome.Applied ? changes.size() : 0);
     }

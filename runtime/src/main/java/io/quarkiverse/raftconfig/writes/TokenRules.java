@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
@@ -46,7 +46,8 @@ public record TokenRules(List<StoredToken> tokens, List<String> profilesOfOwners
     }
 
     /** @param running the builds of the applications that run now */
-    public List<CodedViolation> problemsOfNewToken(String application, List<String> profiles, Collection<Build> running) {
+    public List<CodedViolation> problemsOfNewToken(String application, List<String> profiles,
+            Collection<ApplicationBuild> running) {
         List<CodedViolation> problems = new ArrayList<>();
         profiles.stream().filter(profile -> !profile.equals(application) && isApplication(profile, running))
                 .forEach(profile -> problems.add(ReasonCode.INVALID_INPUT.of("must not have " + profile
@@ -74,9 +75,11 @@ public record TokenRules(List<StoredToken> tokens, List<String> profilesOfOwners
         return problems;
     }
 
-    private boolean isApplication(String profile, Collection<Build> running) {
+    private boolean isApplication(String profile, Collection<ApplicationBuild> running) {
         return PropertyName.canNameApplication(profile)
-                && Stream.concat(tokens.stream().map(it -> it.scope().application()), running.stream().map(Build::application))
+                && Stream
+                        .concat(tokens.stream().map(it -> it.scope().application()),
+                                running.stream().map(ApplicationBuild::application))
                         .anyMatch(profile::equals);
     }
 }

@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
  * Creates and withdraws the tokens of applications. No property changes, so this is not a {@link Write}. The caller checks the
  * {@link TokenRules} first.
  */
-public record TokenWriter(NodeCalls calls) {
+public record TokenWriter(RetryingNodeClient nodeClient) {
 
     /** @param text for the setting {@code follow-token}. The store does not keep it */
     public record Created(String text, StoredToken token) {
@@ -39,14 +39,14 @@ public record TokenWriter(NodeCalls calls) {
     public CompletableFuture<Created> create(String application, List<String> profiles, boolean readsSharedSecrets, String by,
             @Nullable String comment,
             Duration timeout) {
-        TokenAuthority authority = calls.node().followers().tokens();
+        TokenAuthority authority = nodeClient.node().followers().tokens();
         if (authority == null) {
             throw RejectedWrite
                     .conflict("A token needs quarkus.raft-config.peer.secret and quarkus.raft-config.followers.port. "
                             + "Set both on all members");
         }
-        Deadline deadline = calls.deadline(timeout);
-        return calls.raisingFeatureLevel(FeatureLevel.APPLICATION_TOKENS, deadline).thenComposeAsync(obstacle -> {
+        Deadline deadline = nodeClient.deadline(timeout);
+        return nodeClient.raisingFeatureLevel(FeatureLevel.APPLICATION_TOKENS, deadline).thenComposeAsync(obstacle -> {
             if (!obstacle.isEmpty()) {
                 throw RejectedWrite.conflict("No token was created, because " + obstacle + ". Update all members first");
             }
@@ -55,7 +55,7 @@ public record TokenWriter(NodeCalls calls) {
                 Property stored = ((Outcome.Applied) outcome).results().get(0).property();
                 return new Created(issued.text(), StoredToken.of(Objects.requireNonNull(stored)));
             });
-        }, calls.thread().others());
+        }, nodeClient.thread().others());
     }
 
     /**
@@ -64,15 +64,15 @@ public record TokenWriter(NodeCalls calls) {
      * @return the revision that has withdrawn it
      */
     public CompletableFuture<Long> withdraw(String application, String id, String by, Duration timeout) {
-        Deadline deadline = calls.deadline(timeout);
+        Deadline deadline = nodeClient.deadline(timeout);
         Supplier<RejectedWrite> notFound = () -> RejectedWrite.of(RejectedWrite.Reason.NOT_FOUND,
                 ReasonCode.NO_SUCH_TOKEN.of(application, id));
-        return calls.reading(ReadOptions.LINEARIZABLE, deadline).thenComposeAsync(state -> {
+        return nodeClient.reading(ReadOptions.LINEARIZABLE, deadline).thenComposeAsync(state -> {
             StoredToken token = StoredToken.in(state).stream()
                     .filter(it -> it.id().equals(id) && it.scope().application().equals(application))
                     .findFirst().orElseThrow(notFound);
             return propose(token.withdrawal(), by, null, deadline);
-        }, calls.thread().others()).thenApply(outcome -> {
+        }, nodeClient.thread().others()).thenApply(outcome -> {
             if (outcome instanceof Outcome.Applied applied) {
                 return applied.revision();
             }
@@ -82,7 +82,7 @@ public record TokenWriter(NodeCalls calls) {
 
     private CompletableFuture<Outcome> propose(Transaction.Change change, String by, @Nullable String comment,
             Deadline deadline) {
-        return calls.proposingOnce(new Transaction(by, comment, null, List.of(change)), deadline, verdicts -> {
+        return nodeClient.proposingOnce(new Transaction(by, comment, null, List.of(change)), deadline, checkResults -> {
         });
     }
 }

@@ -6,20 +6,20 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 import io.smallrye.mutiny.Uni;
 
 /** Runs the trials of the writes on this node. Thread-safe. */
 final class TrialRunner {
-    private final NodeCalls calls;
+    private final RetryingNodeClient nodeClient;
     private final WriteValidator validator;
     private final SecretWrites secrets;
     private final Set<TrialBeforeWrite> running = ConcurrentHashMap.newKeySet();
 
-    TrialRunner(NodeCalls calls, WriteValidator validator, SecretWrites secrets) {
-        this.calls = calls;
+    TrialRunner(RetryingNodeClient nodeClient, WriteValidator validator, SecretWrites secrets) {
+        this.nodeClient = nodeClient;
         this.validator = validator;
         this.secrets = secrets;
     }
@@ -28,7 +28,8 @@ final class TrialRunner {
     CompletableFuture<CompletedWrite> tryFirst(PendingWrite pending, WriteContext context, Pipeline<CompletedWrite> next) {
         Write write = pending.write;
         TrialBeforeWrite trial = write.trial();
-        List<Change> tried = trial == null ? List.of() : new UsageRules(validator, write, context, pending.verdicts).tried();
+        List<Change> tried = trial == null ? List.of()
+                : new UsageRules(validator, write, context, pending.checkResults).tried();
         if (trial == null || tried.isEmpty()) {
             return next.run(pending, context);
         }
@@ -36,9 +37,9 @@ final class TrialRunner {
         Duration left = Duration.ofMillis(pending.deadline.leftMillis());
         running.add(trial);
         return secrets.encrypted(write.transaction().with(tried, List.of()), write, context, pending.deadline)
-                .thenCompose(values -> trial.before(calls.node(), values, pending, context.stored().revision(), () -> {
+                .thenCompose(values -> trial.before(nodeClient.node(), values, pending, context.stored().revision(), () -> {
                     // The time of the trial does not count towards the timeout.
-                    pending.deadline = calls.deadline(left);
+                    pending.deadline = nodeClient.deadline(left);
                     return next.run(pending, context);
                 })).whenComplete((completed, failure) -> running.remove(trial));
     }

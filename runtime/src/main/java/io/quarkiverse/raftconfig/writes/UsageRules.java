@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.NoLeader;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
@@ -25,15 +25,15 @@ import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /** The rules that depend on how applications use a name: the one on this node, and the others by their verdicts. May block. */
-record UsageRules(WriteValidator validator, Write write, WriteContext context, Verdicts verdicts) {
+record UsageRules(WriteValidator validator, Write write, WriteContext context, CombinedCheckResults checkResults) {
     /** {@link WriteRule#KNOWN_NAMES}. */
     void checkKnown() {
         // A follower checks its own names itself, and a new build may write them before it is announced.
         boolean isExempt = write.origin() == Write.Origin.FOLLOWER
-                && (!verdicts.areComplete() || UndoWrite.isUndoOrRollback(write, context));
+                && (!checkResults.areComplete() || UndoWrite.isUndoOrRollback(write, context));
         if (!isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
             refuse(write.kind() instanceof ImportWrite ? withoutSameValues() : write.changes(), name -> {
-                CodedReason unknown = verdicts.byBuild() == null ? null : whyUnknown(name);
+                CodedReason unknown = checkResults.byBuild() == null ? null : whyUnknown(name);
                 return unknown == null ? whyUnconfirmed(name) : unknown;
             });
         }
@@ -43,26 +43,27 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
     private @Nullable CodedReason whyUnconfirmed(String name) {
         boolean isConfirmed = !validator.needsConfirmation(name) || write.origin() == Write.Origin.FOLLOWER
                 || context.visible().find(name) != null
-                || verdicts.findings(name).values().stream().anyMatch(it -> it.whyUnknown() == null && it.usage().isUsed());
+                || checkResults.propertyResults(name).values().stream()
+                        .anyMatch(it -> it.whyUnknown() == null && it.usage().isUsed());
         return isConfirmed ? null
                 : ReasonCode.UNCONFIRMED_SETTING.of();
     }
 
     /** Null unless all builds agree: during a rolling update, only the new one knows a new name. */
     private @Nullable CodedReason whyUnknown(String name) {
-        List<Build> builds = verdicts.withProfileOf(name);
+        List<ApplicationBuild> builds = checkResults.withProfileOf(name);
         if (builds.isEmpty() || !validator.values().isOfAnotherApplication(name)) {
             return null;
         }
-        SortedMap<Build, Finding> findings = verdicts.findings(name);
-        List<String> reasons = builds.stream().flatMap(build -> Stream.ofNullable(findings.get(build)))
-                .flatMap(finding -> Stream.ofNullable(finding.whyUnknown())).toList();
+        SortedMap<ApplicationBuild, PropertyCheckResult> propertyResults = checkResults.propertyResults(name);
+        List<String> reasons = builds.stream().flatMap(build -> Stream.ofNullable(propertyResults.get(build)))
+                .flatMap(propertyResult -> Stream.ofNullable(propertyResult.whyUnknown())).toList();
         if (reasons.size() < builds.size()) {
             return null;
         }
-        Build first = builds.get(0);
+        ApplicationBuild first = builds.get(0);
         return ReasonCode.UNKNOWN_NAME.of(PropertyName.printable(first.application()), reasons.get(0)).with("didYouMean",
-                Objects.requireNonNull(findings.get(first)).usage().didYouMean());
+                Objects.requireNonNull(propertyResults.get(first)).usage().didYouMean());
     }
 
     /** {@link WriteRule#USED_NAMES}. */
@@ -76,28 +77,29 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
     }
 
     private @Nullable String whyUnused(String name) {
-        SortedMap<Build, Finding> findings = verdicts.findings(name);
-        if (findings.values().stream().anyMatch(finding -> finding.whyUnused() == null)) {
+        SortedMap<ApplicationBuild, PropertyCheckResult> propertyResults = checkResults.propertyResults(name);
+        if (propertyResults.values().stream().anyMatch(propertyResult -> propertyResult.whyUnused() == null)) {
             return null;
         } else if (validator.values().isOfAnotherApplication(name)) {
-            return findings.isEmpty() || !findings.keySet().containsAll(verdicts.withProfileOf(name))
+            return propertyResults.isEmpty() || !propertyResults.keySet().containsAll(checkResults.withProfileOf(name))
                     ? "can't be checked: the application " + ParsedName.of(name).profile()
                             + " does not run, or has not said which "
                             + "names it uses. Import through a member while it runs"
-                    : rejectedBy(findings.firstKey(), Objects.requireNonNull(findings.values().iterator().next().whyUnused()));
+                    : rejectedBy(propertyResults.firstKey(),
+                            Objects.requireNonNull(propertyResults.values().iterator().next().whyUnused()));
         }
         String here = validator.values().whyUnused(name);
         if (here == null) {
             return null;
         }
-        List<String> silent = Stream.concat(verdicts.unchecked().stream(), verdicts.partlyChecked().stream()).toList();
-        String reason = findings.entrySet().stream().filter(it -> it.getValue().usage().didYouMean() != null).findFirst()
+        List<String> silent = Stream.concat(checkResults.unchecked().stream(), checkResults.partlyChecked().stream()).toList();
+        String reason = propertyResults.entrySet().stream().filter(it -> it.getValue().usage().didYouMean() != null).findFirst()
                 .map(it -> rejectedBy(it.getKey(), String.valueOf(it.getValue().whyUnused()))).orElse(here);
         return silent.isEmpty() ? reason
                 : reason + " (" + PropertyName.shortened(silent, application -> application) + " could not check it)";
     }
 
-    private static String rejectedBy(Build build, String reason) {
+    private static String rejectedBy(ApplicationBuild build, String reason) {
         return "is rejected by the application " + PropertyName.printable(build.application()) + ": it " + reason;
     }
 
@@ -130,7 +132,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
         // An application gets placeholders for secrets, so it may have to leave out some checks.
         boolean hasSecrets = write.concerned().anyMatch(isSecret);
         SortedSet<String> missing = write.concerned().filter(isSecret.negate()).map(Change::name)
-                .flatMap(name -> (hasSecrets ? verdicts.silentAbout(name) : verdicts.incompleteFor(name)).stream())
+                .flatMap(name -> (hasSecrets ? checkResults.silentAbout(name) : checkResults.incompleteFor(name)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         if (missing.isEmpty()) {
             return;
@@ -169,11 +171,12 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, V
     /** Whether no application could try the value. A verdict can't lift a trial that the settings require. */
     private boolean needsRestart(String name) {
         ApplicationChecks localChecks = validator.values();
-        List<Finding> users = verdicts.findings(name).values().stream().filter(it -> it.usage().isUsed()).toList();
-        if (!users.stream().allMatch(Finding::needsRestart)) {
+        List<PropertyCheckResult> users = checkResults.propertyResults(name).values().stream().filter(it -> it.usage().isUsed())
+                .toList();
+        if (!users.stream().allMatch(PropertyCheckResult::needsRestart)) {
             return false;
         }
-        return localChecks.needsRestart(name) || (!users.isEmpty() && verdicts.areComplete() && !validator.needsTrial(name)
+        return localChecks.needsRestart(name) || (!users.isEmpty() && checkResults.areComplete() && !validator.needsTrial(name)
                 && (localChecks.isOfAnotherApplication(name) || localChecks.whyUnused(name) != null));
     }
 }

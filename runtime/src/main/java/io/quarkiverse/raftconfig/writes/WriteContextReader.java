@@ -3,18 +3,18 @@ package io.quarkiverse.raftconfig.writes;
 import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Provides the state against which a write is checked: that of this node, or the result of a linearizable read. */
-record WriteContextReader(NodeCalls calls, SecretEncryption encryption, RuleChecks checks, RetryDetector retries,
+record WriteContextReader(RetryingNodeClient nodeClient, SecretEncryption encryption, RuleChecks checks, RetryDetector retries,
         OtherApplicationsCheck applications) {
 
     /** With the state of this node, which may lag behind. */
     WriteContext local() {
-        return contextOf(calls.node().state());
+        return contextOf(nodeClient.node().state());
     }
 
     /**
@@ -33,7 +33,7 @@ record WriteContextReader(NodeCalls calls, SecretEncryption encryption, RuleChec
         } else if (isKeyKnown || write.is(Write.Option.AFTER_READ)) {
             return CompletableFuture.completedFuture(local).thenComposeAsync(same -> next.run(pending, same), pending.others);
         }
-        return calls.reading(ReadOptions.LINEARIZABLE, pending.deadline)
+        return nodeClient.reading(ReadOptions.LINEARIZABLE, pending.deadline)
                 .thenComposeAsync(state -> next.run(pending, contextOf(state)), pending.others);
     }
 
@@ -45,6 +45,6 @@ record WriteContextReader(NodeCalls calls, SecretEncryption encryption, RuleChec
     }
 
     private WriteContext contextOf(PublishedState state) {
-        return new WriteContext(state, encryption, calls.node().clocks());
+        return new WriteContext(state, encryption, nodeClient.node().clocks());
     }
 }

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
@@ -35,7 +35,7 @@ import io.smallrye.mutiny.Uni;
  * subclasses of {@link WriteKind}.
  */
 public final class Writer {
-    private final NodeCalls calls;
+    private final RetryingNodeClient nodeClient;
     private final WriteValidator validator;
     private final WriteContextReader reader;
     private final RetryDetector retries;
@@ -44,22 +44,22 @@ public final class Writer {
     private final FollowerWriteRecheck recheck;
     private final Pipeline<CompletedWrite> pipeline;
 
-    public Writer(NodeCalls calls, WriteValidator validator) {
-        this.calls = calls;
+    public Writer(RetryingNodeClient nodeClient, WriteValidator validator) {
+        this.nodeClient = nodeClient;
         this.validator = validator;
-        this.retries = new RetryDetector(calls, validator.limits().keysAgeMillis());
-        RuleChecks checks = new RuleChecks(validator, new SecretReaders(calls.node(), validator), retries);
+        this.retries = new RetryDetector(nodeClient, validator.limits().keysAgeMillis());
+        RuleChecks checks = new RuleChecks(validator, new SecretReaders(nodeClient.node(), validator), retries);
         RuleStages rules = new RuleStages(checks);
-        CommandEncoder encoder = new CommandEncoder(calls.node(), validator.encryption());
-        SecretWrites secrets = new SecretWrites(calls, validator.encryption());
-        this.applications = new OtherApplicationsCheck(calls, validator, rules);
-        this.reader = new WriteContextReader(calls, validator.encryption(), checks, retries, applications);
-        this.trials = new TrialRunner(calls, validator, secrets);
-        this.recheck = new FollowerWriteRecheck(calls, validator, rules, reader, applications);
-        DryRunner dryRuns = new DryRunner(calls, validator, encoder);
-        CommandSender sender = new CommandSender(calls, encoder, secrets, reader, retries, this::start);
-        BackupRestorer backups = new BackupRestorer(calls, validator);
-        ProposalWriter proposals = new ProposalWriter(calls, dryRuns, sender);
+        CommandEncoder encoder = new CommandEncoder(nodeClient.node(), validator.encryption());
+        SecretWrites secrets = new SecretWrites(nodeClient, validator.encryption());
+        this.applications = new OtherApplicationsCheck(nodeClient, validator, rules);
+        this.reader = new WriteContextReader(nodeClient, validator.encryption(), checks, retries, applications);
+        this.trials = new TrialRunner(nodeClient, validator, secrets);
+        this.recheck = new FollowerWriteRecheck(nodeClient, validator, rules, reader, applications);
+        DryRunner dryRuns = new DryRunner(nodeClient, validator, encoder);
+        CommandSender sender = new CommandSender(nodeClient, encoder, secrets, reader, retries, this::start);
+        BackupRestorer backups = new BackupRestorer(nodeClient, validator);
+        ProposalWriter proposals = new ProposalWriter(nodeClient, dryRuns, sender);
 
         List<WriteStep<CompletedWrite>> steps = List.of(
                 rules::checkBeforeRead, // 1
@@ -78,7 +78,7 @@ public final class Writer {
 
     /** As the other method, and completes on {@link CallingThread#answers} of the subscriber. */
     public Uni<CompletedWrite> write(Write write) {
-        return write(write, calls.thread()::answers);
+        return write(write, nodeClient.thread()::answers);
     }
 
     /**
@@ -89,10 +89,10 @@ public final class Writer {
      */
     public Uni<CompletedWrite> write(Write write, Supplier<Executor> answers) {
         return Uni.createFrom().deferred(() -> {
-            PendingWrite pending = new PendingWrite(retries.withScopedKey(write), calls);
+            PendingWrite pending = new PendingWrite(retries.withScopedKey(write), nodeClient);
             Uni<CompletedWrite> result = AuditLog
                     .of(pending, Uni.createFrom().completionStage(() -> start(pending)).emitOn(answers.get()))
-                    .map(completed -> completed.with(pending.verdicts, pending.startProblems))
+                    .map(completed -> completed.with(pending.checkResults, pending.startProblems))
                     .onFailure().transform(failure -> RuleChecks.explained(failure, pending.write));
             return TrialRunner.endingOnCancellation(write, result);
         });

@@ -9,15 +9,15 @@ public final class Checks {
     private Checks() {
     }
 
-    public static String started(NodeHealth node) {
+    public static String started(HealthDataSource node) {
         return Objects.requireNonNullElse(new DownReasons(node, node.status()).notStarted(), UP);
     }
 
-    public static String ready(NodeHealth node) {
+    public static String ready(HealthDataSource node) {
         return Objects.requireNonNullElse(new DownReasons(node, node.status()).notReady(), UP);
     }
 
-    public static String store(NodeHealth node) {
+    public static String store(HealthDataSource node) {
         return Objects.requireNonNullElse(new DownReasons(node, node.status()).notCurrent(), UP);
     }
 }

@@ -33,14 +33,14 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.WatchEvent;
-import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.Followers;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
-import io.quarkiverse.raftconfig.cluster.ask.model.StuckPlace;
+import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
+import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.StaleReader;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
@@ -67,8 +67,8 @@ import io.quarkiverse.raftconfig.writes.TokenWriter;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.client.TestWrites;
-import io.quarkiverse.raftconfig.writes.client.Watch;
-import io.quarkiverse.raftconfig.writes.client.WatchStart;
+import io.quarkiverse.raftconfig.writes.client.WatchCursor;
+import io.quarkiverse.raftconfig.writes.client.WatchParameters;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.PropertiesConfigSource;
@@ -154,7 +154,7 @@ class ApplicationTokensTest {
                 .forEach(name -> write(store, name, "1"));
 
         // then a watch has the gaps, no reset, and ends at the revision of the store
-        try (Watch watch = holder.open(WatchStart.after(from, "", ReadOptions.LINEARIZABLE.withTimeout(TIMEOUT)))) {
+        try (WatchCursor watch = holder.open(WatchParameters.after(from, "", ReadOptions.LINEARIZABLE.withTimeout(TIMEOUT)))) {
             watch.begin().join();
             assertThat(Stream.generate(watch::next).takeWhile(Objects::nonNull))
                     .map(it -> ((WatchEvent.Change) it).revision().revision()).containsExactly(from + 2, from + 5);
@@ -349,11 +349,11 @@ class ApplicationTokensTest {
     void aClientWithAValidTokenChangesNothingForAnotherApplication() throws Exception {
         // given billing, which runs and has a property
         EmbeddedNode member = startStore(Map.of("followers.write", "%orders.,%billing."));
-        Build billing = new Build("billing", "1", List.of("billing", "prod"));
+        ApplicationBuild billing = new ApplicationBuild("billing", "1", List.of("billing", "prod"));
         follow(port, token(client(member), "billing").text(), Map.of()).node().runs(accepting(billing));
         write(client(member), "%billing.a", "1");
         ApplicationToken token = ApplicationToken.parse(token(client(member), "orders").text());
-        Followers followers = member.node().followers();
+        ConnectedFollowers followers = member.node().followers();
         Callable<FeedFrame.Census> census = () -> followers.instances().toCompletableFuture().get();
         long revision = member.node().state().revision();
         await().atMost(ONE_MINUTE).until(() -> followers.builds().equals(Set.of(billing))
@@ -361,16 +361,17 @@ class ApplicationTokensTest {
         FeedFrame.Census before = census.call();
 
         // when a client with the token of orders sends each frame in the name of billing
-        Build other = new Build("billing", "2", List.of("billing", "prod"));
+        ApplicationBuild other = new ApplicationBuild("billing", "2", List.of("billing", "prod"));
         Bytes change = Bytes.wrap(CommandCodec.encode(new SessionCommand(1, 1, revision, change("%billing.a", "2", null))));
         Bytes rollback = Bytes
                 .wrap(CommandCodec.encode(new SessionCommand(2, 1, revision, new Rollback("", null, null, 0, "%billing."))));
         ClusterId cluster = Objects.requireNonNull(member.status().identity().clusterId());
-        StuckPlace stuck = new StuckPlace("b", "billing", new FailedPlace("a bean", "a reason"), List.of());
+        StaleReader stale = new StaleReader("b", "billing", new FailedReader("a bean", "a reason"), List.of());
         for (FeedFrame forged : List.of(new FeedFrame.Report(9, 0), new FeedFrame.Builds(List.of(billing)),
                 new FeedFrame.Builds(List.of(other)),
-                new FeedFrame.Pending(Outdated.of(List.of("%billing.a"))), FeedFrame.Census.of(billing, Instances.of(1, 0)),
-                new FeedFrame.Answer(1, new FeedResponse.Awaited(1, 1, 0, List.of(stuck))),
+                new FeedFrame.Pending(OutdatedInstances.of(List.of("%billing.a"))),
+                FeedFrame.Census.of(billing, BuildInstances.of(1, 0)),
+                new FeedFrame.Answer(1, new FeedResponse.Awaited(1, 1, 0, List.of(stale))),
                 new FeedFrame.Tried(1, FeedFrame.Step.ALL,
                         TrialTally.of(billing, new TrialTally.InstanceResult("b", "billing", TrialTally.Vote.OBJECTED, "no"))),
                 new FeedFrame.Ask(1, 60_000, new FeedRequest.Write(cluster, change)),
@@ -390,26 +391,27 @@ class ApplicationTokensTest {
                 assertThat(census.call().builds()).as("after %s", forged).containsAllEntriesOf(before.builds())
                         .doesNotContainKey(other);
                 assertThat(followers.builds()).doesNotContain(other);
-                assertThat(followers.outdated()).isEqualTo(Outdated.NONE);
+                assertThat(followers.outdated()).isEqualTo(OutdatedInstances.NONE);
                 assertThat(member.node().state().revision()).isEqualTo(revision);
                 assertThat(
                         followers.ask(
-                                new FeedRequest.Check(billing, Bytes.EMPTY, Inquiry.of(Inquiry.Topic.SCHEMA, 0, List.of())),
+                                new FeedRequest.Check(billing, Bytes.EMPTY,
+                                        CheckRequest.of(CheckRequest.Topic.SCHEMA, 0, List.of())),
                                 TIMEOUT.toMillis()))
                         .succeedsWithin(TIMEOUT).isInstanceOf(FeedResponse.Checked.class);
             }
         }
     }
 
-    private static Application accepting(Build build) {
-        return new Application() {
+    private static QueryableApplication accepting(ApplicationBuild build) {
+        return new QueryableApplication() {
             @Override
-            public Build build() {
+            public ApplicationBuild build() {
                 return build;
             }
 
             @Override
-            public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+            public CompletionStage<FeedResponse.Checked> evaluate(CheckRequest checkRequest, long timeoutMillis) {
                 return CompletableFuture.completedFuture(new FeedResponse.Checked(List.of()));
             }
         };

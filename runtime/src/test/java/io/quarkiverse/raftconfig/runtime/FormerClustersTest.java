@@ -24,8 +24,8 @@ import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.ClusterId;
-import io.quarkiverse.raftconfig.runtime.settings.Settings;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.tool.RaftConfigTool;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -132,7 +132,7 @@ class FormerClustersTest {
     }
 
     private static void restore(Backup backup, EmbeddedNode member) {
-        Settings settings = member.settings();
+        ValidatedSettings settings = member.settings();
         WriteValidator validator = new WriteValidator(settings.writeLimits(), (name, value) -> List.of(),
                 member.encryption());
         ConfigClient client = new ConfigClient(member.node(), validator,

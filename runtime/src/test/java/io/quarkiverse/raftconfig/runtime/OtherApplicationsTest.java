@@ -30,9 +30,9 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
@@ -113,17 +113,17 @@ class OtherApplicationsTest {
         EmbeddedNode far = follow(port, Map.of("follow-token", SharedFollowerToken.of(SECRET).text()));
 
         // when both use old values, then the member counts them by name
-        ((FollowerNode) near.node()).reportCondition(Instances.one("near", 0, Set.of("a"), List.of()));
-        ((FollowerNode) far.node()).reportCondition(Instances.one("far", 0, Set.of("a", "b"), List.of()));
+        ((FollowerNode) near.node()).reportCondition(BuildInstances.one("near", 0, Set.of("a"), List.of()));
+        ((FollowerNode) far.node()).reportCondition(BuildInstances.one("far", 0, Set.of("a", "b"), List.of()));
         await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(member.node().followers().outdated())
-                .isEqualTo(new Outdated(2, new TreeMap<>(Map.of("a", 2L, "b", 1L)))));
+                .isEqualTo(new OutdatedInstances(2, new TreeMap<>(Map.of("a", 2L, "b", 1L)))));
         await().atMost(ONE_MINUTE).until(((MemberNode) member.node())::knowsOtherBuilds);
 
         // when one has the new value and the other stops, then none is left
-        ((FollowerNode) near.node()).reportCondition(Instances.one("near", 0, Set.of(), List.of()));
+        ((FollowerNode) near.node()).reportCondition(BuildInstances.one("near", 0, Set.of(), List.of()));
         nodes.remove(far);
         far.close();
-        await().atMost(ONE_MINUTE).until(() -> member.node().followers().outdated().equals(Outdated.NONE));
+        await().atMost(ONE_MINUTE).until(() -> member.node().followers().outdated().equals(OutdatedInstances.NONE));
     }
 
     @Test
@@ -163,7 +163,7 @@ class OtherApplicationsTest {
         }
         awaitFollowers("orders");
         await().atMost(ONE_MINUTE).until(() -> member.node().followers().instances().toCompletableFuture().join().builds()
-                .getOrDefault(new Build("orders", "1"), Instances.of(1, 0)).count() == 2);
+                .getOrDefault(new ApplicationBuild("orders", "1"), BuildInstances.of(1, 0)).count() == 2);
 
         // then the other one checks the value
         assertThat(rejection(member, "limit", "many", false).message()).contains("orders");
@@ -262,15 +262,15 @@ class OtherApplicationsTest {
 
     private void awaitFollowers(String... applications) {
         await().atMost(ONE_MINUTE)
-                .untilAsserted(() -> assertThat(member.node().followers().builds()).extracting(Build::application)
+                .untilAsserted(() -> assertThat(member.node().followers().builds()).extracting(ApplicationBuild::application)
                         .containsExactly(applications));
     }
 
     private void runs(EmbeddedNode node, String name, Function<Transaction, CompletionStage<List<CodedViolation>>> problems) {
         node.node().runs(new CheckingValues() {
             @Override
-            public Build build() {
-                return new Build(name, "1");
+            public ApplicationBuild build() {
+                return new ApplicationBuild(name, "1");
             }
 
             @Override
@@ -297,7 +297,7 @@ class OtherApplicationsTest {
         Transaction transaction = new Transaction("test", null, null,
                 List.of(new Transaction.Change(name, value, Expectation.none())));
         unchecked.addAll(client.write(TestWrites.change(transaction, TIMEOUT).with(Write.Option.DRY_RUN, isDryRun)).await()
-                .indefinitely().verdicts().unchecked());
+                .indefinitely().checkResults().unchecked());
     }
 
     private EmbeddedNode follow(int port, Map<String, String> settings) {

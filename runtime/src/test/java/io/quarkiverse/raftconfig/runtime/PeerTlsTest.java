@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
-import io.quarkiverse.raftconfig.runtime.settings.Settings;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 
@@ -78,7 +78,7 @@ class PeerTlsTest {
 
     @Test
     void theTextOfTheSettingsHasNoSecret() {
-        Settings settings = read(LaunchMode.NORMAL, Map.of("peer.secret", SECRET, "peer.previous-secret", OTHER,
+        ValidatedSettings settings = read(LaunchMode.NORMAL, Map.of("peer.secret", SECRET, "peer.previous-secret", OTHER,
                 "secrets.key", SECRET, "secrets.previous-keys", OTHER));
 
         assertThat(settings.toString()).contains("quarkus.raft-config.peer.secret").doesNotContain(SECRET, OTHER);

@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.properties.state.States;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
-import io.quarkiverse.raftconfig.runtime.schema.References;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
@@ -260,7 +260,7 @@ class ReferencesTest {
                 .build();
         SecuritySettingsInterceptor.readAll(config.getPropertyNames().iterator(), config::getConfigValue);
         source.protectedNamesChanged();
-        References.restrict(config, source, rules, Schema.of(ReferencesTest.class.getClassLoader()));
+        PropertyReferences.restrict(config, source, rules, Schema.of(ReferencesTest.class.getClassLoader()));
         return config;
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
@@ -61,7 +61,7 @@ class TrialsOfFollowersTest {
                 "127.0.0.1", "followers.port", String.valueOf(port2)));
         start("orders", Map.of("follow", "127.0.0.1:" + port2, "node-id", "f2", "peer.secret", SECRET));
         await().atMost(ONE_MINUTE).until(() -> member.node().followers().total().followers() == 2
-                && member.node().followers().builds().contains(new Build("orders", "1")));
+                && member.node().followers().builds().contains(new ApplicationBuild("orders", "1")));
     }
 
     @AfterEach
@@ -153,8 +153,8 @@ class TrialsOfFollowersTest {
         }
 
         @Override
-        public Build build() {
-            return new Build(name, "1");
+        public ApplicationBuild build() {
+            return new ApplicationBuild(name, "1");
         }
 
         @Override

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
@@ -76,8 +76,8 @@ class TrialsOfNodesTest {
         }
 
         @Override
-        public Build build() {
-            return new Build("shop", "1");
+        public ApplicationBuild build() {
+            return new ApplicationBuild("shop", "1");
         }
 
         @Override

@@ -35,13 +35,13 @@ final class SimNode {
     /** What a crash destroys. */
     static final class Life {
         final SimLoop loop;
-        final SimLanes lanes;
+        final SimExecutors lanes;
         final SimStore store;
         final RaftNode node;
         MemberStatus status;
         PublishedState state;
 
-        Life(SimLoop loop, SimLanes lanes, SimStore store, RaftNode node) {
+        Life(SimLoop loop, SimExecutors lanes, SimStore store, RaftNode node) {
             this.loop = loop;
             this.lanes = lanes;
             this.store = store;

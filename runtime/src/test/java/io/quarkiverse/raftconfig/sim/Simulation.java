@@ -267,7 +267,7 @@ final class Simulation {
         trace(() -> "start " + node);
         SimLoop loop = new SimLoop(time, node.clock(), () -> stepped(node));
         SimStore store = new SimStore(node.disk(), new StoreJudge(node), lives.split());
-        SimLanes lanes = new SimLanes(time, loop, new LaneDisk(node, lives.split()));
+        SimExecutors lanes = new SimExecutors(time, loop, new LaneDisk(node, lives.split()));
         RaftNode raft = RaftNode.start(settings(node), new RaftNode.Ports(loop, lanes.executors(), store,
                 network.transport(node.number(), loop, versions.next(node)), new WorkTimeMetrics()), lives.split());
         node.life(new SimNode.Life(loop, lanes, store, raft));
@@ -491,7 +491,7 @@ final class Simulation {
         }
     }
 
-    private final class LaneDisk implements SimLanes.Disk {
+    private final class LaneDisk implements SimExecutors.Disk {
         private final SimNode node;
         private final SplittableRandom random;
 

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbRaftStore;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
@@ -44,7 +44,7 @@ class LargestImportTest {
             new Keyring("0123456789abcdefghijklmnopqrstuv", List.of()),
             NameRules.DEFAULTS, Map::of);
     private final InMemoryNode node = new InMemoryNode();
-    private final SecretWrites secrets = new SecretWrites(new NodeCalls(node, AnyThread.alone()), encryption);
+    private final SecretWrites secrets = new SecretWrites(new RetryingNodeClient(node, AnyThread.alone()), encryption);
 
     private static Transaction importOf(int bytesOfEach) {
         List<Change> changes = new ArrayList<>();

@@ -52,7 +52,8 @@ public final class HeldNamesProcessor {
     private static final int PRIORITY = ConfigScopeProcessor.LAST - 1;
 
     @BuildStep
-    void copies(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index, BuildProducer<AdditionalBeanBuildItem> beans,
+    void trackKeptValues(RaftConfigBuildTimeConfig config, CombinedIndexBuildItem index,
+            BuildProducer<AdditionalBeanBuildItem> beans,
             BuildProducer<AnnotationsTransformerBuildItem> transformers) {
         if (config.live().isEmpty()) {
             return;

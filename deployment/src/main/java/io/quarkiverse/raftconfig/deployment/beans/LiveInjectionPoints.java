@@ -34,7 +34,7 @@ public final class LiveInjectionPoints {
     private final Set<InjectionPointInfo> askedFor;
     private final Set<InjectionPointInfo> ofRequests;
     /** A part of {@link #kept}: these certainly last until the stop. */
-    private final Set<InjectionPointInfo> lasting;
+    private final Set<InjectionPointInfo> keeping;
     /** Those that a producer or a cached method can reach whose calls no interceptor can note. */
     private final Set<InjectionPointInfo> unwatched;
     private final boolean allMappings;
@@ -51,7 +51,7 @@ public final class LiveInjectionPoints {
         Predicate<InjectionPointInfo> isInjected = it -> !it.isProgrammaticLookup();
         this.askedFor = pointsOf(beans.stream().filter(it -> isScoped(it) && isAnnotated(it, index)), beans, isInjected);
         this.ofRequests = pointsOf(beans.stream().filter(LiveInjectionPoints::isOfRequest), beans, isInjected);
-        this.lasting = pointsOf(
+        this.keeping = pointsOf(
                 beans.stream().filter(it -> nonReloadable.isNonReloadable(it) || BuiltinScope.APPLICATION.is(it.getScope())
                         || BuiltinScope.SINGLETON.is(it.getScope())),
                 beans, isInjected);
@@ -82,7 +82,7 @@ public final class LiveInjectionPoints {
 
     /** Whether the bean of {@code point} may live for a moment or until the stop. */
     public boolean hasUnknownLifetime(InjectionPointInfo point) {
-        return !lasting.contains(point) && point.getTargetBean()
+        return !keeping.contains(point) && point.getTargetBean()
                 .filter(it -> !isScoped(it) && !BuiltinScope.APPLICATION.is(it.getScope())
                         && !BuiltinScope.SINGLETON.is(it.getScope()))
                 .isPresent();

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
@@ -36,9 +36,9 @@ public final class CredentialsProcessor {
     }
 
     /** A user and password are live if only data sources use them: MongoDB reads them once. */
-    static List<Declaration> declarations() {
+    static List<PropertyDeclaration> declarations() {
         return names().entrySet().stream()
-                .flatMap(it -> Stream.of(".user", ".password").map(part -> new Declaration(it.getKey() + part,
+                .flatMap(it -> Stream.of(".user", ".password").map(part -> new PropertyDeclaration(it.getKey() + part,
                         ValueType.of(String.class), false, it.getValue(), PROVIDER, "getCredentials(name)", false, null,
                         List.of())))
                 .toList();

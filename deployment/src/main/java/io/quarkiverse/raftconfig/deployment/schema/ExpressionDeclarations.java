@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkus.arc.lookup.LookupIfProperty;
 import io.quarkus.arc.lookup.LookupUnlessProperty;
@@ -58,8 +58,8 @@ final class ExpressionDeclarations {
     }
 
     /** @param jobsAreLive whether the schedules of jobs are live */
-    static List<Declaration> ofAnnotations(IndexView index, boolean jobsAreLive) {
-        List<Declaration> declarations = new ArrayList<>();
+    static List<PropertyDeclaration> ofAnnotations(IndexView index, boolean jobsAreLive) {
+        List<PropertyDeclaration> declarations = new ArrayList<>();
         for (ClassInfo type : index.getKnownClasses()) {
             for (AnnotationInstance annotation : type.annotations()) {
                 withRepeated(annotation).forEach(it -> declarations.addAll(of(it, type, member(annotation), jobsAreLive)));
@@ -76,29 +76,32 @@ final class ExpressionDeclarations {
         return isContainer ? Stream.of(annotation.value().asNestedArray()) : Stream.of(annotation);
     }
 
-    private static List<Declaration> of(AnnotationInstance annotation, ClassInfo type, String member, boolean jobsAreLive) {
+    private static List<PropertyDeclaration> of(AnnotationInstance annotation, ClassInfo type, String member,
+            boolean jobsAreLive) {
         String kind = annotation.name().toString();
         if (kind.startsWith(LOG_MESSAGES)) {
             return List.of();
         } else if (LOOKUPS.contains(kind)) {
-            return List.of(new Declaration(annotation.value("name").asString(), TEXT, true, false, type.name().toString(),
-                    member, false, null, List.of()).with(Trait.LOOKED_UP));
+            return List
+                    .of(new PropertyDeclaration(annotation.value("name").asString(), TEXT, true, false, type.name().toString(),
+                            member, false, null, List.of()).with(DeclarationTrait.LOOKED_UP));
         }
         boolean braces = kind.startsWith(SCHEDULER);
         boolean live = READ_AT_EACH_CALL.contains(kind);
         AnnotationValue required = annotation.value("required");
         boolean optional = !live || (required != null && !required.asBoolean());
-        List<Declaration> declarations = new ArrayList<>();
+        List<PropertyDeclaration> declarations = new ArrayList<>();
         for (AnnotationValue attribute : annotation.values()) {
             boolean getsNewValues = live || (jobsAreLive && braces && SCHEDULES.contains(attribute.name()));
             if (!attribute.name().equals(MESSAGE) && !(braces && isIgnored(attribute, annotation))) {
                 String byDefault = braces ? defaultSchedule(attribute) : null;
                 texts(attribute).flatMap(text -> names(braces && isInBraces(text) ? "$" + text.strip() : text).stream())
-                        .map(name -> new Declaration(name, TEXT, optional, getsNewValues, type.name().toString(), member, false,
+                        .map(name -> new PropertyDeclaration(name, TEXT, optional, getsNewValues, type.name().toString(),
+                                member, false,
                                 null,
                                 List.of(), byDefault))
-                        .map(it -> byDefault == null ? it : it.with(Trait.SCHEDULE_WITH_DEFAULT))
-                        .forEach(it -> declarations.add(getsNewValues && !live ? it.with(Trait.MADE_LIVE) : it));
+                        .map(it -> byDefault == null ? it : it.with(DeclarationTrait.SCHEDULE_WITH_DEFAULT))
+                        .forEach(it -> declarations.add(getsNewValues && !live ? it.with(DeclarationTrait.MADE_LIVE) : it));
             }
         }
         return declarations;
@@ -123,14 +126,15 @@ final class ExpressionDeclarations {
      * @param sources of the configuration while the application is built; those of the machine that builds it are left out
      * @param isLive whether a property is read again after a change, and with it what its expressions refer to
      */
-    static List<Declaration> ofConfiguration(Iterable<ConfigSource> sources, Predicate<String> isLive) {
-        List<Declaration> declarations = new ArrayList<>();
+    static List<PropertyDeclaration> ofConfiguration(Iterable<ConfigSource> sources, Predicate<String> isLive) {
+        List<PropertyDeclaration> declarations = new ArrayList<>();
         for (ConfigSource source : ofApplication(sources)) {
             for (String property : source.getPropertyNames()) {
                 String value = source.getValue(property);
                 for (String name : names(value == null ? "" : value)) {
-                    declarations.add(new Declaration(name, TEXT, true, isLive.test(ParsedName.of(property).withoutProfile()),
-                            Declaration.CONFIGURATION, property, false, null, List.of()));
+                    declarations.add(
+                            new PropertyDeclaration(name, TEXT, true, isLive.test(ParsedName.of(property).withoutProfile()),
+                                    PropertyDeclaration.CONFIGURATION, property, false, null, List.of()));
                 }
             }
         }

@@ -5,8 +5,8 @@ import java.util.List;
 import org.eclipse.microprofile.config.spi.Converter;
 
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkus.builder.item.SimpleBuildItem;
 
@@ -16,17 +16,17 @@ import io.quarkus.builder.item.SimpleBuildItem;
  */
 public final class FlagsBuildItem extends SimpleBuildItem {
 
-    private final Declaration declaration;
+    private final PropertyDeclaration declaration;
 
     /** @param converter checks each value before it is written */
     public <T> FlagsBuildItem(Class<T> type, Class<? extends Converter<T>> converter) {
-        declaration = new Declaration(FeatureFlags.PREFIX + "*", ValueType.of(type), true, true, converter.getName(),
+        declaration = new PropertyDeclaration(FeatureFlags.PREFIX + "*", ValueType.of(type), true, true, converter.getName(),
                 "convert(text)",
                 false, converter.getName(), List.of());
     }
 
-    List<Declaration> declarations(boolean areEvaluated) {
-        Declaration check = declaration.with(Trait.FLAG_CHECK);
-        return areEvaluated ? List.of(check, declaration.with(Trait.FLAG)) : List.of(check);
+    List<PropertyDeclaration> declarations(boolean areEvaluated) {
+        PropertyDeclaration check = declaration.with(DeclarationTrait.FLAG_CHECK);
+        return areEvaluated ? List.of(check, declaration.with(DeclarationTrait.FLAG)) : List.of(check);
     }
 }

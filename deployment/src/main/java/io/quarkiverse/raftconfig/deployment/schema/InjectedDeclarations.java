@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.deployment.beans.JandexTypes;
 import io.quarkiverse.raftconfig.deployment.beans.LiveInjectionPoints;
 import io.quarkiverse.raftconfig.deployment.beans.LiveValueTransformer;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkus.arc.processor.InjectionPointInfo;
 
@@ -48,7 +48,7 @@ final class InjectedDeclarations {
         this.constraints = constraints;
     }
 
-    List<Declaration> all() {
+    List<PropertyDeclaration> all() {
         AnnotationInstance live = point.getRequiredQualifier(LiveValueTransformer.LIVE_VALUE_OF);
         AnnotationInstance property = live != null && !live.value("mapping").asBoolean() ? live
                 : point.getRequiredQualifier(CONFIG_PROPERTY);
@@ -70,7 +70,7 @@ final class InjectedDeclarations {
         return declared(name, method.declaringClass(), method.name() + "(" + target.asMethodParameter().name() + ")");
     }
 
-    private List<Declaration> declared(String name, ClassInfo in, String member) {
+    private List<PropertyDeclaration> declared(String name, ClassInfo in, String member) {
         boolean live = points.isLive(point) || points.isOfRequests(point);
         boolean optional = false;
         boolean wrapped = false;
@@ -92,26 +92,28 @@ final class InjectedDeclarations {
         optional |= OPTIONAL.contains(value.raw());
         // A validator can check the content of a LiveValue, an Optional or a collection, but not the result of a Supplier.
         List<String> rules = wrapped || member.endsWith(")") ? List.of() : constraints.ofField(in.name(), member);
-        List<Declaration> all = new ArrayList<>();
+        List<PropertyDeclaration> all = new ArrayList<>();
         // Quarkus does not look up the value of a Supplier, a Provider or an Instance at the start.
         boolean required = !optional && !wrapped && (defaultValue == null || defaultValue.isEmpty());
-        all.add(new Declaration(name, value, optional, live, in.name().toString(), member, false, null, rules, defaultValue,
-                required, Set.of(Trait.INJECTED)));
+        all.add(new PropertyDeclaration(name, value, optional, live, in.name().toString(), member, false, null, rules,
+                defaultValue,
+                required, Set.of(DeclarationTrait.INJECTED)));
         String element = elementName(name, value);
         if (element != null) {
             List<ValueType> arguments = value.arguments();
-            all.add(new Declaration(element, arguments.get(arguments.size() - 1), false, live, in.name().toString(), member,
+            all.add(new PropertyDeclaration(element, arguments.get(arguments.size() - 1), false, live, in.name().toString(),
+                    member,
                     false, null, rules));
         }
         if (!JandexTypes.isLive(point.getType())) {
-            addTrait(all, Trait.ALSO_KEPT, points.isAlsoKept(point));
-            addTrait(all, Trait.MADE_LIVE, live && !points.isAskedFor(point) && !points.isOfRequests(point));
-            addTrait(all, Trait.LIFETIME_UNKNOWN, !live && points.hasUnknownLifetime(point));
+            addTrait(all, DeclarationTrait.ALSO_KEPT, points.isAlsoKept(point));
+            addTrait(all, DeclarationTrait.MADE_LIVE, live && !points.isAskedFor(point) && !points.isOfRequests(point));
+            addTrait(all, DeclarationTrait.LIFETIME_UNKNOWN, !live && points.hasUnknownLifetime(point));
         }
         return all;
     }
 
-    private static void addTrait(List<Declaration> declarations, Trait trait, boolean applies) {
+    private static void addTrait(List<PropertyDeclaration> declarations, DeclarationTrait trait, boolean applies) {
         declarations.replaceAll(it -> applies ? it.with(trait) : it);
     }
 

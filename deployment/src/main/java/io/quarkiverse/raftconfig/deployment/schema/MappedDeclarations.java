@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.deployment.beans.MappingNaming;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
 import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigMappingInterface;
@@ -42,7 +42,7 @@ final class MappedDeclarations {
     private final ConstraintTexts constraints;
     private final boolean mapping;
     private final boolean live;
-    private final List<Declaration> declarations = new ArrayList<>();
+    private final List<PropertyDeclaration> declarations = new ArrayList<>();
     /** See {@link MappingRoot#constrained}. */
     private final List<String> constrained = new ArrayList<>();
 
@@ -58,7 +58,7 @@ final class MappedDeclarations {
      *
      * @param live whether it is injected as a live value somewhere
      */
-    static List<Declaration> ofMapping(Class<?> type, String prefix, boolean live, ConstraintTexts constraints) {
+    static List<PropertyDeclaration> ofMapping(Class<?> type, String prefix, boolean live, ConstraintTexts constraints) {
         return new MappedDeclarations(type, true, live, constraints).read(prefix);
     }
 
@@ -70,11 +70,11 @@ final class MappedDeclarations {
     }
 
     /** Of a class with {@code @ConfigProperties}, whose fields are the properties. */
-    static List<Declaration> ofClass(Class<?> type, String prefix, ConstraintTexts constraints) {
+    static List<PropertyDeclaration> ofClass(Class<?> type, String prefix, ConstraintTexts constraints) {
         return new MappedDeclarations(type, false, false, constraints).read(prefix);
     }
 
-    private List<Declaration> read(String prefix) {
+    private List<PropertyDeclaration> read(String prefix) {
         ConfigMappingInterface root = QuarkusCompat.CURRENT.mapping(configClass);
         group(prefix, root, MappingNaming.DEFAULT.in(root));
         return declarations;
@@ -117,7 +117,7 @@ final class MappedDeclarations {
             add(name, type(leaf), optional || OPTIONAL.contains(leaf.getValueRawType()), member, leaf.getConvertWith());
             markSecret(leaf);
             if (leaf.hasConvertWith() && type(leaf).hasSeveral()) {
-                mark(declarations.size() - 1, Trait.ONE_TEXT);
+                mark(declarations.size() - 1, DeclarationTrait.ONE_TEXT);
             }
         } else if (property.isGroup()) {
             ConfigMappingInterface group = property.asGroup().getGroupType();
@@ -133,7 +133,7 @@ final class MappedDeclarations {
             int first = declarations.size();
             property(name.isEmpty() ? "*" : name + ".*", map.getValueProperty(), false, member, naming);
             if (isValue(map.getValueProperty())) {
-                mark(first, Trait.ANY_KEY);
+                mark(first, DeclarationTrait.ANY_KEY);
             }
             if (map.hasKeyUnnamed()) {
                 property(name, map.getValueProperty(), false, member, naming);
@@ -150,7 +150,7 @@ final class MappedDeclarations {
     }
 
     /** Gives {@code trait} to the declarations from the index {@code first} on. */
-    private void mark(int first, Trait trait) {
+    private void mark(int first, DeclarationTrait trait) {
         declarations.subList(first, declarations.size()).replaceAll(it -> it.with(trait));
     }
 
@@ -166,7 +166,7 @@ final class MappedDeclarations {
     /** @param leaf of the last declaration */
     private void markSecret(LeafProperty leaf) {
         if (leaf.isSecret()) {
-            mark(declarations.size() - 1, Trait.SECRET);
+            mark(declarations.size() - 1, DeclarationTrait.SECRET);
         }
     }
 
@@ -179,7 +179,7 @@ final class MappedDeclarations {
         String method = member.property.getMemberName();
         Class<?> declaring = mapping ? member.property.getMethod().getDeclaringClass() : configClass;
         DotName declaringName = DotName.createSimple(declaring);
-        declarations.add(new Declaration(name, type, optional, live, (mapping ? member.group : configClass).getName(),
+        declarations.add(new PropertyDeclaration(name, type, optional, live, (mapping ? member.group : configClass).getName(),
                 mapping ? method + "()" : method, mapping, converter == null ? null : converter.getName(),
                 mapping ? constraints.ofMethod(declaringName, method) : constraints.ofField(declaringName, method)));
     }

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkus.deployment.configuration.BuildTimeConfigurationReader.ReadResult;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -37,10 +37,10 @@ record PlatformSettings(ReadResult mappings, Set<String> artifacts, ConstraintTe
     private static final List<String> FIXED_CHANNELS = List.of("mp.messaging.incoming.*.connector",
             "mp.messaging.outgoing.*.connector");
 
-    /** See {@link Trait#LIBRARY}. */
-    Stream<Declaration> libraries() {
+    /** See {@link DeclarationTrait#LIBRARY}. */
+    Stream<PropertyDeclaration> libraries() {
         return LIBRARIES.entrySet().stream().filter(it -> artifacts.contains(it.getKey()))
-                .map(it -> text(it.getValue(), it.getKey()).with(Trait.LIBRARY));
+                .map(it -> text(it.getValue(), it.getKey()).with(DeclarationTrait.LIBRARY));
     }
 
     /** Whether an installed extension uses the first two segments of {@code name}, such as {@code quarkus.http}. */
@@ -52,12 +52,12 @@ record PlatformSettings(ReadResult mappings, Set<String> artifacts, ConstraintTe
     }
 
     /** The settings below the {@code prefixes} in {@code quarkus.raft-config.open}. */
-    List<Declaration> opened(List<String> prefixes) {
-        List<Declaration> all = new ArrayList<>();
+    List<PropertyDeclaration> opened(List<String> prefixes) {
+        List<PropertyDeclaration> all = new ArrayList<>();
         for (String given : prefixes) {
             String prefix = given.replaceFirst("\\.\\*?$", "");
-            List<Declaration> found = prefix.startsWith(QUARKUS) ? mapped(prefix) : unmapped(prefix);
-            if (found.stream().noneMatch(it -> it.has(Trait.OPENED) && SecuritySettings.mayBeOpened(it.name()))) {
+            List<PropertyDeclaration> found = prefix.startsWith(QUARKUS) ? mapped(prefix) : unmapped(prefix);
+            if (found.stream().noneMatch(it -> it.has(DeclarationTrait.OPENED) && SecuritySettings.mayBeOpened(it.name()))) {
                 throw new ConfigurationException(SETTING + " has " + given
                         + ", which opens nothing. Each prefix must cover "
                         + "run-time settings of an installed extension, such as quarkus.datasource. Authentication, TLS, logging and "
@@ -68,20 +68,21 @@ record PlatformSettings(ReadResult mappings, Set<String> artifacts, ConstraintTe
         return all;
     }
 
-    private List<Declaration> mapped(String prefix) {
-        Stream<Declaration> atRunTime = below(prefix, mappings.getRunTimeMappings())
+    private List<PropertyDeclaration> mapped(String prefix) {
+        Stream<PropertyDeclaration> atRunTime = below(prefix, mappings.getRunTimeMappings())
                 .filter(it -> !SecuritySettings.isOfCors(it.name()) || SecuritySettings.isOfCors(prefix))
-                .map(it -> it.with(Trait.OPENED));
+                .map(it -> it.with(DeclarationTrait.OPENED));
         // Without their types, of which the application may lack the classes.
-        Stream<Declaration> fixed = Stream.of(mappings.getBuildTimeMappings(), mappings.getBuildTimeRunTimeMappings())
+        Stream<PropertyDeclaration> fixed = Stream.of(mappings.getBuildTimeMappings(), mappings.getBuildTimeRunTimeMappings())
                 .flatMap(it -> below(prefix, it))
-                .map(it -> new Declaration(it.name(), ValueType.of(String.class), true, false, it.declaredIn(), it.member(),
+                .map(it -> new PropertyDeclaration(it.name(), ValueType.of(String.class), true, false, it.declaredIn(),
+                        it.member(),
                         true,
-                        null, List.of(), null, false, it.traits()).with(Trait.FIXED));
+                        null, List.of(), null, false, it.traits()).with(DeclarationTrait.FIXED));
         return Stream.concat(atRunTime, fixed).toList();
     }
 
-    private Stream<Declaration> below(String prefix, List<ConfigClass> classes) {
+    private Stream<PropertyDeclaration> below(String prefix, List<ConfigClass> classes) {
         return classes.stream()
                 .filter(it -> ParsedName.isBelow(it.getPrefix(), prefix) || ParsedName.isBelow(prefix, it.getPrefix()))
                 .flatMap(it -> MappedDeclarations.ofMapping(it.getType(), it.getPrefix(), false, constraints).stream())
@@ -89,7 +90,7 @@ record PlatformSettings(ReadResult mappings, Set<String> artifacts, ConstraintTe
     }
 
     /** Null unless it is below {@code prefix}. A key in the prefix, such as the name of a client, takes the place of a star. */
-    private static @Nullable Declaration within(String prefix, Declaration setting) {
+    private static @Nullable PropertyDeclaration within(String prefix, PropertyDeclaration setting) {
         List<String> wanted = ParsedName.of(prefix).segments().stream().map(ParsedName.Segment::upToHere).toList();
         String name = setting.name();
         for (int i = 1; i < wanted.size(); i++) {
@@ -99,22 +100,24 @@ record PlatformSettings(ReadResult mappings, Set<String> artifacts, ConstraintTe
             }
         }
         return !ParsedName.isBelow(prefix, name) ? null
-                : new Declaration(name, setting.type(), setting.optional(), false, setting.declaredIn(), setting.member(), true,
+                : new PropertyDeclaration(name, setting.type(), setting.optional(), false, setting.declaredIn(),
+                        setting.member(), true,
                         setting.converter(), setting.constraints(), null, false, setting.traits());
     }
 
     /** Libraries such as Kafka's have no mappings, so any name may be one of theirs. */
-    private static List<Declaration> unmapped(String prefix) {
+    private static List<PropertyDeclaration> unmapped(String prefix) {
         if (prefix.contains("*") || NameRules.DEFAULTS.canBeStored(prefix + ".x") || prefix.equals("quarkus")) {
             return List.of();
         }
-        return Stream.concat(Stream.of(text(prefix + ".*", prefix).with(Trait.OPENED)),
-                FIXED_CHANNELS.stream().map(it -> text(it, prefix).with(Trait.FIXED))
+        return Stream.concat(Stream.of(text(prefix + ".*", prefix).with(DeclarationTrait.OPENED)),
+                FIXED_CHANNELS.stream().map(it -> text(it, prefix).with(DeclarationTrait.FIXED))
                         .flatMap(it -> Stream.ofNullable(within(prefix, it))))
                 .toList();
     }
 
-    private static Declaration text(String name, String library) {
-        return new Declaration(name, ValueType.of(String.class), true, false, library, "start()", false, null, List.of());
+    private static PropertyDeclaration text(String name, String library) {
+        return new PropertyDeclaration(name, ValueType.of(String.class), true, false, library, "start()", false, null,
+                List.of());
     }
 }

@@ -14,8 +14,8 @@ import org.jboss.jandex.AnnotationValue;
 import org.jboss.jandex.DotName;
 import org.jboss.jandex.IndexView;
 
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 
@@ -39,17 +39,18 @@ public final class RestClientDeclarations {
     }
 
     /** By the name of each interface with {@code @RegisterRestClient}, and by its {@code configKey}. */
-    static List<Declaration> in(IndexView index, ValidationPhaseBuildItem beans) {
-        List<Declaration> live = RestClientNamesProcessor.clients(RequestScoped.class, beans, index)
+    static List<PropertyDeclaration> in(IndexView index, ValidationPhaseBuildItem beans) {
+        List<PropertyDeclaration> live = RestClientNamesProcessor.clients(RequestScoped.class, beans, index)
                 .flatMap(client -> client.addresses().map(it -> addressOfEachRequest(it, client.type()))).toList();
-        List<Declaration> declarations = new ArrayList<>();
+        List<PropertyDeclaration> declarations = new ArrayList<>();
         for (AnnotationInstance client : index.getAnnotations(REGISTERED)) {
             if (client.target().kind() == AnnotationTarget.Kind.CLASS) {
                 String type = client.target().asClass().name().toString();
                 AnnotationValue key = client.value("configKey");
                 Stream.of(type, key == null ? "" : key.asString()).filter(it -> !it.isEmpty()).distinct()
                         .forEach(name -> SETTINGS.forEach((setting, value) -> declarations.add(
-                                new Declaration(name + "/mp-rest/" + setting, value, true, false, type, "@RegisterRestClient",
+                                new PropertyDeclaration(name + "/mp-rest/" + setting, value, true, false, type,
+                                        "@RegisterRestClient",
                                         false, null, List.of()))));
             }
         }
@@ -64,9 +65,10 @@ public final class RestClientDeclarations {
      * names, but no other setting. The names below {@code quarkus.} stay protected: they are declared for what they refer to,
      * and for an operator who permits them.
      */
-    private static Declaration addressOfEachRequest(String name, String type) {
-        Declaration address = new Declaration(name, ValueType.of(URI.class), true, true, type, "@RegisterRestClient", false,
+    private static PropertyDeclaration addressOfEachRequest(String name, String type) {
+        PropertyDeclaration address = new PropertyDeclaration(name, ValueType.of(URI.class), true, true, type,
+                "@RegisterRestClient", false,
                 null, List.of());
-        return name.endsWith("/url") || name.endsWith("/uri") ? address : address.with(Trait.OTHER_NAME);
+        return name.endsWith("/url") || name.endsWith("/uri") ? address : address.with(DeclarationTrait.OTHER_NAME);
     }
 }

@@ -18,10 +18,10 @@ import io.quarkiverse.raftconfig.deployment.beans.ConfigCallFinder;
 import io.quarkiverse.raftconfig.deployment.beans.LiveInjectionPoints;
 import io.quarkiverse.raftconfig.deployment.beans.LiveValueProcessor;
 import io.quarkiverse.raftconfig.deployment.beans.NonReloadableBeansBuildItem;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
 import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
@@ -55,7 +55,7 @@ public final class SchemaProcessor {
             CurateOutcomeBuildItem application,
             BuildProducer<GeneratedResourceBuildItem> resources, BuildProducer<NativeImageResourceBuildItem> images) {
         ConstraintTexts constraints = new ConstraintTexts(index.getComputingIndex());
-        List<Declaration> declarations = new ArrayList<>();
+        List<PropertyDeclaration> declarations = new ArrayList<>();
         List<MappingRoot> roots = new ArrayList<>();
         LiveInjectionPoints points = new LiveInjectionPoints(beans.getContext().beans().collect(), nonReloadable,
                 index.getComputingIndex(),
@@ -75,7 +75,7 @@ public final class SchemaProcessor {
         flags.ifPresent(it -> declarations.addAll(it.declarations(config.evaluateFlags())));
         declarations.addAll(CredentialsProcessor.declarations());
         Iterable<ConfigSource> sources = ConfigProvider.getConfig().getConfigSources();
-        List<Declaration> ofSettings = SettingBuildItem.declarations(settings, sources);
+        List<PropertyDeclaration> ofSettings = SettingBuildItem.declarations(settings, sources);
         declarations.addAll(ofSettings);
         RestClientDeclarations.in(index.getIndex(), beans).stream().filter(plain -> ofSettings.stream()
                 .noneMatch(it -> it.name().equals(plain.name()) && it.declaredIn().equals(plain.declaredIn())))
@@ -86,11 +86,12 @@ public final class SchemaProcessor {
                 .getRuntimeDependencies().stream().map(ResolvedDependency::getArtifactId).collect(Collectors.toSet()),
                 constraints);
         // Quarkus reads its own settings once, also if a bean gets new instances of their mapping.
-        Predicate<Declaration> isOfPlatform = it -> it.name().startsWith(PLATFORM) && !it.has(Trait.SETTING)
-                && !it.has(Trait.OTHER_NAME)
+        Predicate<PropertyDeclaration> isOfPlatform = it -> it.name().startsWith(PLATFORM) && !it.has(DeclarationTrait.SETTING)
+                && !it.has(DeclarationTrait.OTHER_NAME)
                 && (it.mapped() || it.isExpression() || EXTENSION.matcher(it.declaredIn()).matches()
                         || platform.hasExtensionFor(it.name()));
-        Set<String> live = declarations.stream().filter(it -> it.live() && !isOfPlatform.test(it)).map(Declaration::name)
+        Set<String> live = declarations.stream().filter(it -> it.live() && !isOfPlatform.test(it))
+                .map(PropertyDeclaration::name)
                 .collect(Collectors.toSet());
         declarations.addAll(ExpressionDeclarations.ofConfiguration(sources, name -> live.contains(name)
                 || ofSettings.stream().anyMatch(it -> it.live() && SettingBuildItem.isElement(it.name(), name))));
@@ -104,7 +105,7 @@ public final class SchemaProcessor {
         return new SchemaBuildItem(roots, declarations);
     }
 
-    private static List<Declaration> declarationsOf(ConfigMappingBuildItem mapping, ValidationPhaseBuildItem beans,
+    private static List<PropertyDeclaration> declarationsOf(ConfigMappingBuildItem mapping, ValidationPhaseBuildItem beans,
             LiveInjectionPoints points, ConstraintTexts constraints, IndexView index) {
         Class<?> type = mapping.getConfigClass();
         String prefix = mapping.getPrefix();
@@ -120,7 +121,7 @@ public final class SchemaProcessor {
                         .anyMatch(it -> points.isUnwatched(it) || (points.isAskedFor(it) && points.isAlsoKept(it)))
                 || new ConfigCallFinder(index).looksUp(type));
         return MappedDeclarations.ofMapping(type, prefix, live, constraints).stream()
-                .map(it -> isAlsoKept ? it.with(Trait.ALSO_KEPT) : it)
-                .map(it -> live && !isAskedFor ? it.with(Trait.MADE_LIVE) : it).toList();
+                .map(it -> isAlsoKept ? it.with(DeclarationTrait.ALSO_KEPT) : it)
+                .map(it -> live && !isAskedFor ? it.with(DeclarationTrait.MADE_LIVE) : it).toList();
     }
 }

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkus.builder.item.MultiBuildItem;
 
@@ -39,7 +39,7 @@ public final class SettingBuildItem extends MultiBuildItem {
     }
 
     /** @param sources of the configuration while the application is built */
-    static List<Declaration> declarations(List<SettingBuildItem> settings, Iterable<ConfigSource> sources) {
+    static List<PropertyDeclaration> declarations(List<SettingBuildItem> settings, Iterable<ConfigSource> sources) {
         Set<String> deployed = ExpressionDeclarations.ofApplication(sources).stream()
                 .flatMap(it -> it.getPropertyNames().stream()).map(it -> ParsedName.of(it).withoutProfile())
                 .collect(Collectors.toSet());
@@ -52,17 +52,18 @@ public final class SettingBuildItem extends MultiBuildItem {
      *
      * @param deployed the names in these files, without profiles
      */
-    private List<Declaration> declarations(Set<String> deployed) {
+    private List<PropertyDeclaration> declarations(Set<String> deployed) {
         String shown = names.stream().filter(it -> isAmong(it, deployed)).findFirst().orElse(names.get(0));
-        List<Declaration> all = new ArrayList<>();
+        List<PropertyDeclaration> all = new ArrayList<>();
         names.forEach(it -> all.add(declaration(it, it.equals(shown))));
-        defaults.forEach(it -> all.add(declaration(it, live || isAmong(it, deployed)).with(Trait.DEFAULT)));
+        defaults.forEach(it -> all.add(declaration(it, live || isAmong(it, deployed)).with(DeclarationTrait.DEFAULT)));
         return all;
     }
 
-    private Declaration declaration(String name, boolean isShown) {
-        Declaration it = new Declaration(name, type, true, live, owner, member, false, null, List.of()).with(Trait.SETTING);
-        return isShown ? it : it.with(Trait.OTHER_NAME);
+    private PropertyDeclaration declaration(String name, boolean isShown) {
+        PropertyDeclaration it = new PropertyDeclaration(name, type, true, live, owner, member, false, null, List.of())
+                .with(DeclarationTrait.SETTING);
+        return isShown ? it : it.with(DeclarationTrait.OTHER_NAME);
     }
 
     private static boolean isAmong(String declared, Set<String> names) {

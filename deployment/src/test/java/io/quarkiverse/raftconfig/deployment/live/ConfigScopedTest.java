@@ -54,7 +54,7 @@ import io.quarkiverse.raftconfig.OnProperty;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
@@ -144,7 +144,7 @@ class ConfigScopedTest {
                 "ways.part", "dependent", "terms.carrier", "courier", "terms.fees.eu", "euro").forEach((name, value) -> {
                     write(name, value);
                     assertThat(ways.all()).as(name).contains(value);
-                    assertThat(usageAnalyzer.effect(name)).as(name).isEqualTo(Effect.LIVE);
+                    assertThat(usageAnalyzer.effect(name)).as(name).isEqualTo(ChangeEffect.LIVE);
                 });
         write("ways.list[1]", "second");
         assertThat(ways.all()).contains("[first, second]");

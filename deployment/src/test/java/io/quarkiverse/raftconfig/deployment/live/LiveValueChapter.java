@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.testing.Chapter;
 import io.quarkus.arc.Arc;
@@ -117,7 +117,7 @@ public class LiveValueChapter {
     @Test
     void whoWritesIsToldThatItIsLive() {
         for (String name : List.of("shop.discount", "terms.discount")) {
-            assertThat(usageAnalyzer.effect(name)).as(name).isEqualTo(Effect.LIVE);
+            assertThat(usageAnalyzer.effect(name)).as(name).isEqualTo(ChangeEffect.LIVE);
         }
     }
 

@@ -46,11 +46,11 @@ import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
+import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
-import io.quarkiverse.raftconfig.runtime.uses.StaleValueFinder;
 import io.quarkus.arc.All;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ClientProxy;
@@ -79,7 +79,7 @@ class UnchangedBeansTest {
     @Inject
     PropertyUsageAnalyzer usageAnalyzer;
     @Inject
-    StaleValueFinder staleValueFinder;
+    OutdatedValueFinder outdatedValueFinder;
     @Inject
     Greeter greeter;
     @Inject
@@ -143,8 +143,8 @@ class UnchangedBeansTest {
         assertThat(lender.word()).isEqualTo("old");
         assertThat(lease.isClosed()).isFalse();
         assertThat(excluded.word()).isEqualTo("old");
-        assertThat(usageAnalyzer.effect("owned")).isEqualTo(Effect.RESTART);
-        assertThat(staleValueFinder.find("owned"::equals)).containsOnlyKeys("owned");
+        assertThat(usageAnalyzer.effect("owned")).isEqualTo(ChangeEffect.RESTART);
+        assertThat(outdatedValueFinder.find("owned"::equals)).containsOnlyKeys("owned");
         write(Changes.none().remove("owned"));
     }
 
@@ -166,9 +166,9 @@ class UnchangedBeansTest {
         write(Changes.none().put("ordinary", "new").put("suffix", "!"));
 
         assertThat(ordinary.word()).isEqualTo("new!");
-        assertThat(usageAnalyzer.effect("ordinary")).isEqualTo(Effect.LIVE);
-        assertThat(usageAnalyzer.effect("suffix")).isEqualTo(Effect.LIVE);
-        assertThat(staleValueFinder.find(List.of("ordinary", "suffix")::contains)).isEmpty();
+        assertThat(usageAnalyzer.effect("ordinary")).isEqualTo(ChangeEffect.LIVE);
+        assertThat(usageAnalyzer.effect("suffix")).isEqualTo(ChangeEffect.LIVE);
+        assertThat(outdatedValueFinder.find(List.of("ordinary", "suffix")::contains)).isEmpty();
     }
 
     @Test
@@ -176,7 +176,7 @@ class UnchangedBeansTest {
         write(Changes.none().put("subscribed", "new"));
 
         assertThat(subscribed.orders().get()).isEqualTo("new");
-        assertThat(staleValueFinder.find("subscribed"::equals)).containsOnlyKeys("subscribed");
+        assertThat(outdatedValueFinder.find("subscribed"::equals)).containsOnlyKeys("subscribed");
         write(Changes.none().remove("subscribed"));
     }
 
@@ -188,9 +188,9 @@ class UnchangedBeansTest {
 
         assertThat(greeter.greet()).isEqualTo("HELLO");
         assertThat(counter.next()).isEqualTo("hi 2");
-        assertThat(usageAnalyzer.effect("greeting")).isEqualTo(Effect.LIVE);
-        assertThat(usageAnalyzer.effect("counted")).isEqualTo(Effect.RESTART);
-        assertThat(staleValueFinder.find(name -> true)).containsOnlyKeys("counted");
+        assertThat(usageAnalyzer.effect("greeting")).isEqualTo(ChangeEffect.LIVE);
+        assertThat(usageAnalyzer.effect("counted")).isEqualTo(ChangeEffect.RESTART);
+        assertThat(outdatedValueFinder.find(name -> true)).containsOnlyKeys("counted");
     }
 
     @Test
@@ -200,8 +200,8 @@ class UnchangedBeansTest {
         assertThat(delivery.days()).isEqualTo(5);
         assertThat(delivery.carriers()).contains(List.of("post"));
         assertThat(promise.text()).isEqualTo("within 5 days");
-        assertThat(usageAnalyzer.effect("delivery.days")).isEqualTo(Effect.LIVE);
-        assertThat(staleValueFinder.find(name -> name.startsWith("delivery"))).isEmpty();
+        assertThat(usageAnalyzer.effect("delivery.days")).isEqualTo(ChangeEffect.LIVE);
+        assertThat(outdatedValueFinder.find(name -> name.startsWith("delivery"))).isEmpty();
     }
 
     /** Without the setting, the application would have started too. */

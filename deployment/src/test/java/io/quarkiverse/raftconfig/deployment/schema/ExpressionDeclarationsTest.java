@@ -12,8 +12,8 @@ import jakarta.validation.constraints.Size;
 import org.jboss.jandex.Index;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkus.scheduler.Scheduled;
 import io.smallrye.config.PropertiesConfigSource;
 
@@ -21,18 +21,19 @@ import io.smallrye.config.PropertiesConfigSource;
 class ExpressionDeclarationsTest {
     @Test
     void inItsAnnotations() throws IOException {
-        List<Declaration> declarations = ExpressionDeclarations.ofAnnotations(Index.of(Jobs.class), false);
+        List<PropertyDeclaration> declarations = ExpressionDeclarations.ofAnnotations(Index.of(Jobs.class), false);
 
-        assertThat(declarations).extracting(Declaration::name).containsExactlyInAnyOrder("job.every", "job.cron", "job.delay",
+        assertThat(declarations).extracting(PropertyDeclaration::name).containsExactlyInAnyOrder("job.every", "job.cron",
+                "job.delay",
                 "job.standard", "job.path");
         assertThat(declarations).filteredOn(it -> it.name().equals("job.every")).first()
                 .satisfies(it -> assertThat(it.declaredBy()).isEqualTo(Jobs.class.getName() + "#repeated()"))
-                .satisfies(it -> assertThat(it.effect()).isEqualTo(Effect.RESTART));
+                .satisfies(it -> assertThat(it.effect()).isEqualTo(ChangeEffect.RESTART));
     }
 
     @Test
     void inItsConfiguration() {
-        List<Declaration> declarations = ExpressionDeclarations.ofConfiguration(List.of(
+        List<PropertyDeclaration> declarations = ExpressionDeclarations.ofConfiguration(List.of(
                 new PropertiesConfigSource(Map.of("%prod.quarkus.http.port", "${shop.port:8080}", "banner", "${shop.banner}!",
                         "price", "\\${shop.price}", "key", "${aes-gcm-nopadding::x}"), "application.properties", 250),
                 new PropertiesConfigSource(Map.of("a", "${build.only}"), "Build system", 100),

@@ -15,13 +15,13 @@ import org.awaitility.Awaitility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
-import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
+import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
+import io.quarkiverse.raftconfig.cluster.ask.model.PropertyUsage;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -43,16 +43,18 @@ final class ApplicationsLoad {
     private final PrintStream out;
     private final List<FollowerNode> nodes = new ArrayList<>();
 
-    record Accepting(Build build) implements Application {
-        private static final Finding USED = new Finding(new Usage(Effect.LIVE, List.of(), List.of(), null, null), false, null,
+    record Accepting(ApplicationBuild build) implements QueryableApplication {
+        private static final PropertyCheckResult USED = new PropertyCheckResult(
+                new PropertyUsage(ChangeEffect.LIVE, List.of(), List.of(), null, null), false, null,
                 null,
                 false, List.of());
 
         @Override
-        public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
-            SortedMap<String, Finding> findings = new TreeMap<>();
-            inquiry.names().forEach(name -> findings.put(name, USED));
-            return CompletableFuture.completedFuture(new FeedResponse.Checked(List.of(), new Verdict(true, findings), null));
+        public CompletionStage<FeedResponse.Checked> evaluate(CheckRequest checkRequest, long timeoutMillis) {
+            SortedMap<String, PropertyCheckResult> propertyResults = new TreeMap<>();
+            checkRequest.names().forEach(name -> propertyResults.put(name, USED));
+            return CompletableFuture
+                    .completedFuture(new FeedResponse.Checked(List.of(), new CheckResult(true, propertyResults), null));
         }
     }
 
@@ -94,7 +96,8 @@ final class ApplicationsLoad {
     private void spreadOver(int applications, Replica leader) {
         for (int i = 0; i < nodes.size(); i++) {
             String name = "app-" + i % applications;
-            nodes.get(i).runs(new Accepting(new Build(name, "build-" + i / applications % 2, List.of(name, "prod"))));
+            nodes.get(i)
+                    .runs(new Accepting(new ApplicationBuild(name, "build-" + i / applications % 2, List.of(name, "prod"))));
         }
         Awaitility.await().atMost(Cluster.START_TIMEOUT).pollInterval(Duration.ofSeconds(2)).until(() -> {
             JsonNode response = write(leader, SHARED + "?dryRun=true");

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.it.Ports;
@@ -150,7 +150,8 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
             }
             // One thread makes all handshakes here. With many at once, each of them would time out.
             instances.forEach(it -> it.firstState().toCompletableFuture().join());
-            instances.forEach(it -> it.runs(new ApplicationsLoad.Accepting(new Build(name, "build", List.of(name, "prod")))));
+            instances.forEach(
+                    it -> it.runs(new ApplicationsLoad.Accepting(new ApplicationBuild(name, "build", List.of(name, "prod")))));
         }
         Awaitility.await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(2))
                 .until(() -> ask(store, "GET", "applications", null).json().path("applications").valueStream()

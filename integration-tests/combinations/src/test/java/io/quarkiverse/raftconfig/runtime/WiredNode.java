@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
-import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
@@ -55,15 +55,15 @@ import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
 import io.quarkiverse.raftconfig.rest.cluster.DiskSpace;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.WatchTimes;
-import io.quarkiverse.raftconfig.runtime.answer.InquiryChecks;
+import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
+import io.quarkiverse.raftconfig.runtime.answer.CheckRequestEvaluator;
 import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
-import io.quarkiverse.raftconfig.runtime.answer.LocalChecks;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
-import io.quarkiverse.raftconfig.runtime.schema.Dependents;
+import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
-import io.quarkiverse.raftconfig.runtime.schema.NextStart;
+import io.quarkiverse.raftconfig.runtime.schema.NextStartSimulator;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
 import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
@@ -73,9 +73,9 @@ import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
+import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyReaderFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
-import io.quarkiverse.raftconfig.runtime.uses.StaleValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
 import io.quarkiverse.raftconfig.writes.DuePlans;
@@ -115,7 +115,7 @@ public final class WiredNode {
      * @param approved {@code names.approval}
      * @param protectedNames {@code names.protected}; null for the default
      */
-    public record Deployment(String name, List<Declaration> declared, Map<String, String> defaults, List<String> tried,
+    public record Deployment(String name, List<PropertyDeclaration> declared, Map<String, String> defaults, List<String> tried,
             List<String> approved, @Nullable List<String> protectedNames) {
     }
 
@@ -140,8 +140,9 @@ public final class WiredNode {
                 .withSources(source)
                 .withInterceptors(reads).withDefaultValues(deployment.defaults()).build();
         ClassLoader application = getClass().getClassLoader();
-        DeclaredValues values = new DeclaredValues(schema, config, ConfigBuilderSettings.PLAIN, VALIDATOR, application);
-        Dependents dependents = new Dependents(schema, config, source, reads, List::of);
+        DeclaredValueValidator values = new DeclaredValueValidator(schema, config, ConfigBuilderSettings.PLAIN, VALIDATOR,
+                application);
+        PropertyDependents dependents = new PropertyDependents(schema, config, source, reads, List::of);
         LiveParts parts = new LiveParts(stateProvider::now, profiles, loop::execute,
                 new LiveValues(source, stateProvider::now, config, ConfigBuilderSettings.PLAIN, application,
                         ConfigValidator.EMPTY));
@@ -150,33 +151,33 @@ public final class WiredNode {
         PropertyUsageAnalyzer usageAnalyzer = new PropertyUsageAnalyzer(schema, reads, dependents, readers, names, profiles);
         HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, source, reads, ConfigBuilderSettings.PLAIN,
                 application);
-        StaleValueFinder staleValueFinder = new StaleValueFinder(schema, dependents, readers, reads, hypothetical,
+        OutdatedValueFinder outdatedValueFinder = new OutdatedValueFinder(schema, dependents, readers, reads, hypothetical,
                 stateProvider::now);
         usageAnalyzer.startHasEnded(loop::execute);
-        NextStart start = new NextStart(schema, dependents, hypothetical, values, ConfigValidator.EMPTY);
-        LocalChecks checks = new LocalChecks(schema, usageAnalyzer, values, start, profile -> true, true);
-        UsageReporter usageReporter = new UsageReporter(schema, usageAnalyzer, staleValueFinder,
+        NextStartSimulator nextStart = new NextStartSimulator(schema, dependents, hypothetical, values, ConfigValidator.EMPTY);
+        LocalValueChecks checks = new LocalValueChecks(schema, usageAnalyzer, values, nextStart, profile -> true, true);
+        UsageReporter usageReporter = new UsageReporter(schema, usageAnalyzer, outdatedValueFinder,
                 new OverrideResolver(config, source), names);
-        Build build = new Build(deployment.name(), schema.fingerprint(), profiles);
+        ApplicationBuild build = new ApplicationBuild(deployment.name(), schema.fingerprint(), profiles);
         client = new ConfigClient(node, new WriteValidator(WriteLimits.DEFAULTS, checks, encryption),
                 new OnLoop(loop::execute), 100);
-        api = new ApiResource(node, client, new Responses(node, WatchTimes.DEFAULTS), usageReporter, values, build, parts,
-                WatchTimes.DEFAULTS,
+        api = new ApiResource(node, client, new Responses(node, StreamIntervals.DEFAULTS), usageReporter, values, build, parts,
+                StreamIntervals.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null), new DiskSpace(null),
                 new ExtensionVersion("test"), new TokenSettings(List.of(PROFILE), 0));
         LocalApplication local = new LocalApplication(build, node, encryption, parts,
-                inquiry -> new InquiryChecks(inquiry, checks, usageReporter, profiles, true, true),
-                () -> Instances.of(1, node.state().revision()),
+                checkRequest -> new CheckRequestEvaluator(checkRequest, checks, usageReporter, profiles, true, true),
+                () -> BuildInstances.of(1, node.state().revision()),
                 new LocalApplication.Trials(usageAnalyzer, stateProvider::tries, null),
                 loop::execute, (delay, task) -> loop.schedule(delay.toMillis(), task));
-        node.reportCaveats(new Caveats(new TreeMap<>(), new TreeSet<>(encryption.keyIds())));
+        node.reportConstraints(new BuildConstraints(new TreeMap<>(), new TreeSet<>(encryption.keyIds())));
         node.runs(new InTrials(local, schema, values, config));
         if (node instanceof MemberNode member) {
             makePlannedChanges(member);
         }
     }
 
-    private static Schema schema(List<Declaration> declared) {
+    private static Schema schema(List<PropertyDeclaration> declared) {
         return Schema.of(new ClassLoader() {
             @Override
             public InputStream getResourceAsStream(String name) {
@@ -288,10 +289,10 @@ public final class WiredNode {
     }
 
     /** {@link LocalApplication} without beans. In a trial it is at work, and objects if it can't read one of its properties. */
-    private record InTrials(LocalApplication localApplication, Schema schema, DeclaredValues values,
-            Config config) implements Application {
+    private record InTrials(LocalApplication localApplication, Schema schema, DeclaredValueValidator values,
+            Config config) implements QueryableApplication {
         @Override
-        public Build build() {
+        public ApplicationBuild build() {
             return localApplication.build();
         }
 
@@ -306,13 +307,13 @@ public final class WiredNode {
         }
 
         @Override
-        public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
-            return localApplication.judge(inquiry, timeoutMillis);
+        public CompletionStage<FeedResponse.Checked> evaluate(CheckRequest checkRequest, long timeoutMillis) {
+            return localApplication.evaluate(checkRequest, timeoutMillis);
         }
 
         @Override
         public CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
-            boolean isWell = schema.declarations().stream().map(Declaration::name).allMatch(name -> config
+            boolean isWell = schema.declarations().stream().map(PropertyDeclaration::name).allMatch(name -> config
                     .getOptionalValue(name, String.class).map(it -> values.problems(name, it).isEmpty()).orElse(true));
             return CompletableFuture
                     .completedFuture(new HealthSample(now, isWell ? null : "can't read a value", "its values", true));

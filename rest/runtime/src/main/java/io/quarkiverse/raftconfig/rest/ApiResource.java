@@ -18,7 +18,7 @@ import jakarta.ws.rs.core.UriInfo;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
@@ -28,36 +28,36 @@ import io.quarkiverse.raftconfig.rest.access.CallerReads;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.applications.ApplicationList;
 import io.quarkiverse.raftconfig.rest.applications.ApplicationReads;
+import io.quarkiverse.raftconfig.rest.applications.ApplicationRetirement;
 import io.quarkiverse.raftconfig.rest.applications.ApplicationTokens;
+import io.quarkiverse.raftconfig.rest.applications.DeployedValueViews;
 import io.quarkiverse.raftconfig.rest.applications.EffectiveReads;
-import io.quarkiverse.raftconfig.rest.applications.OtherValues;
-import io.quarkiverse.raftconfig.rest.applications.Retirements;
 import io.quarkiverse.raftconfig.rest.applications.SchemaReads;
 import io.quarkiverse.raftconfig.rest.applications.TokenSettings;
 import io.quarkiverse.raftconfig.rest.cluster.ClusterOperations;
 import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
 import io.quarkiverse.raftconfig.rest.cluster.DiskSpace;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
-import io.quarkiverse.raftconfig.rest.cluster.Members;
+import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
 import io.quarkiverse.raftconfig.rest.cluster.StatusReads;
-import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.WatchTimes;
-import io.quarkiverse.raftconfig.rest.imports.ImportText;
+import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
+import io.quarkiverse.raftconfig.rest.imports.ImportTextReport;
 import io.quarkiverse.raftconfig.rest.imports.PropertyFiles;
-import io.quarkiverse.raftconfig.rest.properties.Backups;
+import io.quarkiverse.raftconfig.rest.properties.BackupOperations;
 import io.quarkiverse.raftconfig.rest.properties.HistoryReads;
 import io.quarkiverse.raftconfig.rest.properties.PlanOperations;
 import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
 import io.quarkiverse.raftconfig.rest.properties.PropertyWrites;
-import io.quarkiverse.raftconfig.rest.properties.Proposals;
-import io.quarkiverse.raftconfig.rest.properties.Rollbacks;
+import io.quarkiverse.raftconfig.rest.properties.ProposalOperations;
+import io.quarkiverse.raftconfig.rest.properties.RollbackOperations;
 import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
 import io.quarkiverse.raftconfig.rest.spring.SpringReads;
 import io.quarkiverse.raftconfig.rest.spring.SpringReads.Address;
 import io.quarkiverse.raftconfig.rest.stream.WatchReads;
-import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
@@ -73,12 +73,12 @@ import io.vertx.ext.web.RoutingContext;
 @Singleton
 public class ApiResource {
     private final TimeLimits limits;
-    private final Responder responder;
+    private final OperationRunner runner;
     private final PropertyReads reads;
     private final PropertyWrites writes;
-    private final Rollbacks rollbacks;
+    private final RollbackOperations rollbacks;
     private final PlanOperations plans;
-    private final Proposals proposals;
+    private final ProposalOperations proposals;
     private final HistoryReads history;
     private final PropertyFiles files;
     private final WatchReads watches;
@@ -89,32 +89,33 @@ public class ApiResource {
     private final ApplicationList applicationList;
     private final ApplicationReads applications;
     private final ApplicationTokens tokens;
-    private final Retirements retirements;
+    private final ApplicationRetirement retirement;
     private final EffectiveReads effective;
-    private final Backups backups;
-    private final Members members;
+    private final BackupOperations backups;
+    private final MembershipOperations members;
     private final ClusterOperations operations;
 
-    public ApiResource(Node node, ConfigClient client, Responses responses, UsageReporter usageReporter, DeclaredValues values,
-            Build build,
-            LiveParts parts, WatchTimes times, ConsoleSettings settings, DiskSpace disk, ExtensionVersion version,
+    public ApiResource(Node node, ConfigClient client, Responses responses, UsageReporter usageReporter,
+            DeclaredValueValidator values,
+            ApplicationBuild build,
+            LiveParts parts, StreamIntervals intervals, ConsoleSettings settings, DiskSpace disk, ExtensionVersion version,
             TokenSettings tokenSettings) {
         OverrideResolver overrideResolver = usageReporter.overrideResolver();
         WriteResponses writeResponses = new WriteResponses(node, client, usageReporter, build);
         this.limits = node.limits();
-        this.responder = new Responder(responses);
+        this.runner = new OperationRunner(responses);
         this.reads = new PropertyReads(client);
         this.writes = new PropertyWrites(client, writeResponses);
-        this.rollbacks = new Rollbacks(writeResponses, client);
+        this.rollbacks = new RollbackOperations(writeResponses, client);
         this.plans = new PlanOperations(writeResponses, client);
-        this.retirements = new Retirements(node, client, writeResponses, tokenSettings);
-        this.proposals = new Proposals(responses, writeResponses, client, node, retirements::requireStopped);
+        this.retirement = new ApplicationRetirement(node, client, writeResponses, tokenSettings);
+        this.proposals = new ProposalOperations(responses, writeResponses, client, node, retirement::requireStopped);
         this.history = new HistoryReads(responses, client, node);
         this.files = new PropertyFiles(responses, writeResponses, client, overrideResolver, usageReporter.usageAnalyzer(),
                 () -> node instanceof MemberNode member ? member.applications().builds() : List.of(build));
-        this.watches = new WatchReads(responses, client, times);
+        this.watches = new WatchReads(responses, client, intervals);
         this.spring = new SpringReads(responses, client, overrideResolver);
-        this.status = new StatusReads(node, usageReporter.schema(), usageReporter.staleValueFinder(), parts, client, version,
+        this.status = new StatusReads(node, usageReporter.schema(), usageReporter.outdatedValueFinder(), parts, client, version,
                 disk, settings);
         this.callers = new CallerReads();
         this.schema = new SchemaReads(usageReporter, values);
@@ -122,18 +123,18 @@ public class ApiResource {
         this.applications = new ApplicationReads(node, usageReporter.names());
         this.tokens = new ApplicationTokens(node, client, tokenSettings);
         this.effective = new EffectiveReads(node, client, usageReporter, parts,
-                new OtherValues(usageReporter, client, settings));
-        this.backups = new Backups(responses, client, writeResponses);
-        this.members = new Members(node);
+                new DeployedValueViews(usageReporter, client, settings));
+        this.backups = new BackupOperations(responses, client, writeResponses);
+        this.members = new MembershipOperations(node);
         this.operations = new ClusterOperations(node, client);
     }
 
-    private Call callOf(UriInfo uri, HttpHeaders headers, RoutingContext context) {
+    private ApiCall callOf(UriInfo uri, HttpHeaders headers, RoutingContext context) {
         return callOf(uri, headers, context, null);
     }
 
-    private Call callOf(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return new Call(uri, headers, context, sent, limits);
+    private ApiCall callOf(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
+        return new ApiCall(uri, headers, context, sent, limits);
     }
 
     /** Answers another member that asks for what only the application on this node knows. */
@@ -157,63 +158,63 @@ public class ApiResource {
     @Path("properties")
     @Access(right = Right.READ)
     public Uni<Response> list(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), reads::list);
+        return runner.json(callOf(uri, headers, context), reads::list);
     }
 
     @PATCH
     @Path("properties")
     @Access(right = Right.WRITE, body = BodyLimit.TRANSACTION)
     public Uni<Response> patch(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.respond(callOf(uri, headers, context, sent), writes::patch);
+        return runner.respond(callOf(uri, headers, context, sent), writes::patch);
     }
 
     @GET
     @Path("properties/{name}")
     @Access(right = Right.READ)
     public Uni<Response> get(String name, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.respond(callOf(uri, headers, context), call -> reads.get(call, call.stored(name)));
+        return runner.respond(callOf(uri, headers, context), call -> reads.get(call, call.stored(name)));
     }
 
     @PUT
     @Path("properties/{name}")
     @Access(right = Right.WRITE, body = BodyLimit.VALUE)
     public Uni<Response> put(String name, UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.respond(callOf(uri, headers, context, sent), call -> writes.put(call, call.stored(name)));
+        return runner.respond(callOf(uri, headers, context, sent), call -> writes.put(call, call.stored(name)));
     }
 
     @DELETE
     @Path("properties/{name}")
     @Access(right = Right.WRITE)
     public Uni<Response> delete(String name, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.respond(callOf(uri, headers, context), call -> writes.delete(call, call.stored(name)));
+        return runner.respond(callOf(uri, headers, context), call -> writes.delete(call, call.stored(name)));
     }
 
     @POST
     @Path("transactions")
     @Access(right = Right.WRITE, body = BodyLimit.TRANSACTION)
     public Uni<Response> transact(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.respond(callOf(uri, headers, context, sent), writes::transact);
+        return runner.respond(callOf(uri, headers, context, sent), writes::transact);
     }
 
     @GET
     @Path("plans")
     @Access(right = Right.READ)
     public Uni<Response> plans(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), plans::list);
+        return runner.json(callOf(uri, headers, context), plans::list);
     }
 
     @DELETE
     @Path("plans/{name}")
     @Access(right = Right.WRITE)
     public Uni<Response> cancel(String name, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> plans.cancel(call, call.stored(name)));
+        return runner.json(callOf(uri, headers, context), call -> plans.cancel(call, call.stored(name)));
     }
 
     @GET
     @Path("proposals")
     @Access(right = Right.READ)
     public Uni<Response> proposals(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), proposals::list);
+        return runner.json(callOf(uri, headers, context), proposals::list);
     }
 
     @POST
@@ -221,71 +222,71 @@ public class ApiResource {
     @Access(right = Right.WRITE)
     public Uni<Response> approve(String revision, UriInfo uri, HttpHeaders headers, RoutingContext context,
             byte @Nullable [] sent) {
-        return responder.respond(callOf(uri, headers, context, sent), call -> proposals.approve(call, revision));
+        return runner.respond(callOf(uri, headers, context, sent), call -> proposals.approve(call, revision));
     }
 
     @DELETE
     @Path("proposals/{revision}")
     @Access(right = Right.WRITE)
     public Uni<Response> endProposal(String revision, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> proposals.end(call, revision));
+        return runner.json(callOf(uri, headers, context), call -> proposals.end(call, revision));
     }
 
     @GET
     @Path("properties/{name}/history")
     @Access(right = Right.READ)
     public Uni<Response> history(String name, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> history.ofProperty(call, call.stored(name)));
+        return runner.json(callOf(uri, headers, context), call -> history.ofProperty(call, call.stored(name)));
     }
 
     @GET
     @Path("revisions")
     @Access(right = Right.READ)
     public Uni<Response> revisions(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), history::revisions);
+        return runner.json(callOf(uri, headers, context), history::revisions);
     }
 
     @GET
     @Path("revisions/{revision}")
     @Access(right = Right.READ)
     public Uni<Response> revision(String revision, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> history.revision(call, revision));
+        return runner.json(callOf(uri, headers, context), call -> history.revision(call, revision));
     }
 
     @GET
     @Path("diff")
     @Access(right = Right.READ)
     public Uni<Response> diff(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), history::diff);
+        return runner.json(callOf(uri, headers, context), history::diff);
     }
 
     @POST
     @Path("rollbacks")
     @Access(right = Right.WRITE)
     public Uni<Response> rollBack(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(callOf(uri, headers, context, sent), rollbacks::rollBack);
+        return runner.json(callOf(uri, headers, context, sent), rollbacks::rollBack);
     }
 
     @GET
     @Path("export")
     @Access(right = Right.READ)
     public Uni<Response> export(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.respond(callOf(uri, headers, context), files::export);
+        return runner.respond(callOf(uri, headers, context), files::export);
     }
 
     @POST
     @Path("import")
     @Access(right = Right.WRITE, body = BodyLimit.IMPORT)
     public Uni<Response> importFile(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        Call call = callOf(uri, headers, context, sent);
-        return ImportText.ifWanted(call, responder.respond(call, files::importFile));
+        ApiCall call = callOf(uri, headers, context, sent);
+        return ImportTextReport.ifWanted(call, runner.respond(call, files::importFile));
     }
 
     @GET
     @Path("watch")
     @Access(right = Right.READ)
     public Uni<Response> watch(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.respond(callOf(uri, headers, context), watches::watch);
+        return runner.respond(callOf(uri, headers, context), watches::watch);
     }
 
     @GET
@@ -300,7 +301,7 @@ public class ApiResource {
     @Access(right = Right.READ)
     public Uni<Response> springBelow(String application, String profiles, String label, UriInfo uri, HttpHeaders headers,
             RoutingContext context) {
-        return responder.respond(callOf(uri, headers, context),
+        return runner.respond(callOf(uri, headers, context),
                 call -> spring.read(call, Address.LENIENT, application, profiles, label));
     }
 
@@ -317,7 +318,7 @@ public class ApiResource {
     @Access(right = Right.READ)
     public Uni<Response> strictBelow(String application, String profiles, String label, UriInfo uri, HttpHeaders headers,
             RoutingContext context) {
-        return responder.respond(callOf(uri, headers, context),
+        return runner.respond(callOf(uri, headers, context),
                 call -> spring.read(call, Address.STRICT, application, profiles, label));
     }
 
@@ -334,7 +335,7 @@ public class ApiResource {
     @Access(right = Right.READ)
     public Uni<Response> currentBelow(String application, String profiles, String label, UriInfo uri, HttpHeaders headers,
             RoutingContext context) {
-        return responder.respond(callOf(uri, headers, context),
+        return runner.respond(callOf(uri, headers, context),
                 call -> spring.read(call, Address.CURRENT, application, profiles, label));
     }
 
@@ -342,63 +343,63 @@ public class ApiResource {
     @Path("status")
     @Access(right = Right.READ)
     public Uni<Response> status(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), status::read);
+        return runner.json(callOf(uri, headers, context), status::read);
     }
 
     @GET
     @Path("nodes/{id}/status")
     @Access(right = Right.READ)
     public Uni<Response> statusOfNode(String id, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> status.read(call, id));
+        return runner.json(callOf(uri, headers, context), call -> status.read(call, id));
     }
 
     @GET
     @Path("caller")
     @Access(right = Right.NONE)
     public Uni<Response> caller(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), callers::read);
+        return runner.json(callOf(uri, headers, context), callers::read);
     }
 
     @GET
     @Path("schema")
     @Access(right = Right.READ)
     public Uni<Response> schema(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), schema::read);
+        return runner.json(callOf(uri, headers, context), schema::read);
     }
 
     @GET
     @Path("nodes/{id}/effective")
     @Access(right = Right.READ)
     public Uni<Response> effective(String id, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> effective.read(call, id));
+        return runner.json(callOf(uri, headers, context), call -> effective.read(call, id));
     }
 
     @GET
     @Path("applications")
     @Access(right = Right.READ)
     public Uni<Response> applications(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), applicationList::read);
+        return runner.json(callOf(uri, headers, context), applicationList::read);
     }
 
     @DELETE
     @Path("applications/{application}")
     @Access(right = Right.OWN)
     public Uni<Response> retire(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> retirements.retire(call, application));
+        return runner.json(callOf(uri, headers, context), call -> retirement.retire(call, application));
     }
 
     @GET
     @Path("applications/{application}/schema")
     @Access(right = Right.READ)
     public Uni<Response> schemaOf(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> applications.schema(call, application));
+        return runner.json(callOf(uri, headers, context), call -> applications.schema(call, application));
     }
 
     @GET
     @Path("applications/{application}/effective")
     @Access(right = Right.READ)
     public Uni<Response> effectiveOf(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> applications.effective(call, application));
+        return runner.json(callOf(uri, headers, context), call -> applications.effective(call, application));
     }
 
     @POST
@@ -406,14 +407,14 @@ public class ApiResource {
     @Access(right = Right.OWN)
     public Uni<Response> createToken(String application, UriInfo uri, HttpHeaders headers, RoutingContext context,
             byte @Nullable [] sent) {
-        return responder.respond(callOf(uri, headers, context, sent), call -> tokens.create(call, application));
+        return runner.respond(callOf(uri, headers, context, sent), call -> tokens.create(call, application));
     }
 
     @GET
     @Path("applications/{application}/tokens")
     @Access(right = Right.OWN)
     public Uni<Response> tokens(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> tokens.list(call, application));
+        return runner.json(callOf(uri, headers, context), call -> tokens.list(call, application));
     }
 
     @DELETE
@@ -421,76 +422,76 @@ public class ApiResource {
     @Access(right = Right.OWN)
     public Uni<Response> withdrawToken(String application, String id, UriInfo uri, HttpHeaders headers,
             RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> tokens.withdraw(call, application, id));
+        return runner.json(callOf(uri, headers, context), call -> tokens.withdraw(call, application, id));
     }
 
     @GET
     @Path("backup")
     @Access(right = Right.ADMIN)
     public Uni<Response> backup(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.respond(callOf(uri, headers, context), backups::backup);
+        return runner.respond(callOf(uri, headers, context), backups::backup);
     }
 
     @POST
     @Path("restore")
     @Access(right = Right.ADMIN, body = BodyLimit.BACKUP)
     public Uni<Response> restore(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(callOf(uri, headers, context, sent), backups::restore);
+        return runner.json(callOf(uri, headers, context, sent), backups::restore);
     }
 
     @GET
     @Path("members")
     @Access(right = Right.READ)
     public Uni<Response> members(UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), members::read);
+        return runner.json(callOf(uri, headers, context), members::read);
     }
 
     @PUT
     @Path("members")
     @Access(right = Right.ADMIN)
     public Uni<Response> replaceMembers(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(callOf(uri, headers, context, sent), members::replace);
+        return runner.json(callOf(uri, headers, context, sent), members::replace);
     }
 
     @POST
     @Path("members")
     @Access(right = Right.ADMIN)
     public Uni<Response> putMember(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(callOf(uri, headers, context, sent), members::put);
+        return runner.json(callOf(uri, headers, context, sent), members::put);
     }
 
     @DELETE
     @Path("members/{id}")
     @Access(right = Right.ADMIN)
     public Uni<Response> removeMember(String id, UriInfo uri, HttpHeaders headers, RoutingContext context) {
-        return responder.json(callOf(uri, headers, context), call -> members.remove(call, id));
+        return runner.json(callOf(uri, headers, context), call -> members.remove(call, id));
     }
 
     @POST
     @Path("snapshots")
     @Access(right = Right.ADMIN)
     public Uni<Response> takeSnapshot(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(callOf(uri, headers, context, sent), operations::takeSnapshot);
+        return runner.json(callOf(uri, headers, context, sent), operations::takeSnapshot);
     }
 
     @POST
     @Path("leader/transfer")
     @Access(right = Right.ADMIN)
     public Uni<Response> transferLeadership(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(callOf(uri, headers, context, sent), operations::transferLeadership);
+        return runner.json(callOf(uri, headers, context, sent), operations::transferLeadership);
     }
 
     @PUT
     @Path("feature-level")
     @Access(right = Right.ADMIN)
     public Uni<Response> raiseFeatureLevel(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(callOf(uri, headers, context, sent), operations::raiseFeatureLevel);
+        return runner.json(callOf(uri, headers, context, sent), operations::raiseFeatureLevel);
     }
 
     @POST
     @Path("secrets/encrypt")
     @Access(right = Right.ADMIN)
     public Uni<Response> encryptSecrets(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return responder.json(callOf(uri, headers, context, sent), operations::encryptSecrets);
+        return runner.json(callOf(uri, headers, context, sent), operations::encryptSecrets);
     }
 }

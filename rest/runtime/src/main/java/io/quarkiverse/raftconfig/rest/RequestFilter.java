@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.rest.access.Authentication;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -110,7 +110,7 @@ public class RequestFilter {
         Route route = Route.find(request.method().name(), path);
         Right needed = route == null ? Right.READ : route.access().right();
         if (!caller.rights().have(needed)) {
-            reject(context, caller.forbidden(needed, request.method() + " /" + Checks.printable(path)));
+            reject(context, caller.forbidden(needed, request.method() + " /" + RequestChecks.printable(path)));
         } else if (route == null) {
             reject(context, Route.notFound(path));
         } else if (path.indexOf(';') >= 0) {
@@ -139,8 +139,8 @@ public class RequestFilter {
     private void checkBody(RoutingContext context, long max) {
         if (contentLength(context.request()) > max) {
             respondAndClose(context, Problem.bodyTooLarge(max));
-        } else if (RequestBody.hasUnknownLength(context.request())) {
-            new RequestBody(context, max, () -> respondAndClose(context, Problem.bodyTooLarge(max))).read();
+        } else if (RequestBodyReader.hasUnknownLength(context.request())) {
+            new RequestBodyReader(context, max, () -> respondAndClose(context, Problem.bodyTooLarge(max))).read();
         } else {
             context.next();
         }
@@ -157,7 +157,7 @@ public class RequestFilter {
 
     private void reject(RoutingContext context, Problem problem) {
         HttpServerRequest request = context.request();
-        if (contentLength(request) > DISCARDED_BYTES_MAX || RequestBody.hasUnknownLength(request)) {
+        if (contentLength(request) > DISCARDED_BYTES_MAX || RequestBodyReader.hasUnknownLength(request)) {
             respondAndClose(context, problem);
         } else {
             write(request, problem);

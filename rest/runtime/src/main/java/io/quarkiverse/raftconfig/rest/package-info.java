@@ -1,6 +1,6 @@
 /**
  * The HTTP API. {@link RequestFilter} checks each request, {@link ApiResource} has all routes and passes the request to the
- * class that handles it, such as {@code properties.PropertyReads}, and {@link Responder} responds with the result.
+ * class that handles it, such as {@code properties.PropertyReads}, and {@link OperationRunner} responds with the result.
  * <ul>
  * <li>{@code properties} reads and writes properties, {@code imports} whole files, and {@code files} has their formats;
  * <li>{@code applications} shows what runs, and {@code cluster} shows the status and changes the members;

@@ -17,10 +17,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -35,70 +35,70 @@ final class CheckRound {
     private static final int PROBLEMS_MAX = 20;
     private static final int REASON_LENGTH_MAX = 500;
 
-    private final Inquiry inquiry;
-    private final SortedSet<Build> builds;
-    private final Build own;
+    private final CheckRequest checkRequest;
+    private final SortedSet<ApplicationBuild> builds;
+    private final ApplicationBuild own;
     private final boolean isForFollower;
     /** For each profile in the write, the applications that have it. */
     private final SortedMap<String, Set<String>> applicationsByProfile = new TreeMap<>();
-    private final SortedMap<Build, Part> parts = new TreeMap<>();
+    private final SortedMap<ApplicationBuild, Part> parts = new TreeMap<>();
 
     /**
      * What one build is asked.
      *
-     * @param values as {@link Inquiry#values}
+     * @param values as {@link CheckRequest#values}
      */
-    record Part(Inquiry inquiry, Bytes values) {
+    record Part(CheckRequest checkRequest, Bytes values) {
         /** An estimate. The values are sent twice, because an earlier version may pass the question on. */
         long bytes() {
-            return 2L * values.length() + inquiry.names().mapToLong(String::length).sum();
+            return 2L * values.length() + checkRequest.names().mapToLong(String::length).sum();
         }
     }
 
     /**
      * @param builds at least those that may read one of the names, and {@code own}
-     * @param own of this member; {@link Build#UNKNOWN} while its application starts
-     * @param isForFollower as in {@link Applications#check}
+     * @param own of this member; {@link ApplicationBuild#UNKNOWN} while its application starts
+     * @param isForFollower as in {@link RunningApplications#check}
      */
-    CheckRound(Inquiry inquiry, SortedSet<Build> builds, Build own, boolean isForFollower) {
-        this.inquiry = inquiry;
+    CheckRound(CheckRequest checkRequest, SortedSet<ApplicationBuild> builds, ApplicationBuild own, boolean isForFollower) {
+        this.checkRequest = checkRequest;
         this.builds = builds;
         this.own = own;
         this.isForFollower = isForFollower;
-        inquiry.names().flatMap(name -> Stream.ofNullable(ParsedName.of(name).profile())).distinct()
+        checkRequest.names().flatMap(name -> Stream.ofNullable(ParsedName.of(name).profile())).distinct()
                 .forEach(profile -> applicationsByProfile.put(profile,
-                        builds.stream().filter(build -> build.has(profile)).map(Build::application)
+                        builds.stream().filter(build -> build.has(profile)).map(ApplicationBuild::application)
                                 .collect(Collectors.toSet())));
         // Most builds get the same part, which is encoded once.
         Map<List<String>, Optional<Part>> byProfiles = new HashMap<>();
-        for (Build build : builds) {
-            if (isForFollower || !build.equals(own) || build.equals(Build.UNKNOWN)) {
+        for (ApplicationBuild build : builds) {
+            if (isForFollower || !build.equals(own) || build.equals(ApplicationBuild.UNKNOWN)) {
                 byProfiles.computeIfAbsent(applicationsByProfile.keySet().stream().filter(build::mayRead).toList(),
-                        profiles -> part(inquiry.concerning(build))).ifPresent(part -> parts.put(build, part));
+                        profiles -> part(checkRequest.concerning(build))).ifPresent(part -> parts.put(build, part));
             }
         }
     }
 
-    private static Optional<Part> part(Inquiry inquiry) {
-        return inquiry.names().findAny().map(name -> new Part(inquiry, inquiry.values()));
+    private static Optional<Part> part(CheckRequest checkRequest) {
+        return checkRequest.names().findAny().map(name -> new Part(checkRequest, checkRequest.values()));
     }
 
     /** By the builds that may read one of the names. The owners of names come first. */
-    List<Map.Entry<Build, Part>> parts() {
+    List<Map.Entry<ApplicationBuild, Part>> parts() {
         return parts.entrySet().stream().sorted(Comparator.comparing(
                 part -> applicationsByProfile.keySet().stream().noneMatch(profile -> ownsProfile(part.getKey(), profile))))
                 .toList();
     }
 
     /** Whether the write has own names of {@code build}, and none of another application. Then it may always reject it. */
-    boolean isOnlyOwner(Build build) {
+    boolean isOnlyOwner(ApplicationBuild build) {
         return applicationsByProfile.keySet().stream().anyMatch(profile -> ownsProfile(build, profile))
                 && applicationsByProfile.keySet().stream()
                         .allMatch(profile -> build.has(profile) || !PropertyName.canNameApplication(profile));
     }
 
     /** A profile of this member, such as {@code prod}, is shared. So is one of several applications, unless it names one. */
-    private boolean ownsProfile(Build build, String profile) {
+    private boolean ownsProfile(ApplicationBuild build, String profile) {
         if (own.has(profile) && !own.application().equals(profile)) {
             return false;
         }
@@ -108,13 +108,13 @@ final class CheckRound {
 
     /** Whether the write has a name that any application may read. */
     boolean hasSharedNames() {
-        return inquiry.names().map(name -> ParsedName.of(name).profile())
+        return checkRequest.names().map(name -> ParsedName.of(name).profile())
                 .anyMatch(profile -> profile == null || !PropertyName.canNameApplication(profile));
     }
 
     /** The applications that have names in the write, but no running instance. A build of an earlier version may be any. */
     List<String> absent() {
-        boolean areAllKnown = builds.stream().allMatch(it -> !it.profiles().isEmpty() || it.equals(Build.UNKNOWN));
+        boolean areAllKnown = builds.stream().allMatch(it -> !it.profiles().isEmpty() || it.equals(ApplicationBuild.UNKNOWN));
         return applicationsByProfile.entrySet().stream()
                 .filter(it -> areAllKnown && it.getValue().isEmpty() && PropertyName.canNameApplication(it.getKey()))
                 .map(Map.Entry::getKey).toList();
@@ -124,21 +124,21 @@ final class CheckRound {
      * @param responses of each build in {@link #parts}
      * @param mayReject whether one of these applications may reject a write of names that it does not own
      */
-    Verdicts result(Function<Build, FeedResponse> responses, Predicate<Collection<String>> mayReject) {
+    CombinedCheckResults result(Function<ApplicationBuild, FeedResponse> responses, Predicate<Collection<String>> mayReject) {
         Set<CodedViolation> violations = new LinkedHashSet<>();
         SortedSet<String> rejecting = new TreeSet<>();
         SortedSet<String> unchecked = new TreeSet<>();
         SortedSet<String> partlyChecked = new TreeSet<>();
-        SortedMap<Build, Verdict> verdicts = new TreeMap<>();
+        SortedMap<ApplicationBuild, CheckResult> checkResults = new TreeMap<>();
         boolean isBinding = false;
-        for (Build build : parts.keySet()) {
+        for (ApplicationBuild build : parts.keySet()) {
             String application = PropertyName.printable(build.application());
-            verdicts.put(build, Verdict.NONE);
+            checkResults.put(build, CheckResult.NONE);
             if (!(responses.apply(build) instanceof FeedResponse.Checked checked)) {
                 unchecked.add(application);
             } else if (checked.problems().isEmpty()) {
-                verdicts.put(build, isForFollower ? checked.verdict().withoutDetails() : checked.verdict());
-                if (!checked.verdict().isComplete()) {
+                checkResults.put(build, isForFollower ? checked.checkResult().withoutDetails() : checked.checkResult());
+                if (!checked.checkResult().isComplete()) {
                     partlyChecked.add(application);
                 }
             } else {
@@ -147,15 +147,16 @@ final class CheckRound {
                 isBinding |= build.equals(own) || isOnlyOwner(build);
             }
         }
-        boolean isAboutUsage = !inquiry.topic().includes(Inquiry.Topic.TYPES);
+        boolean isAboutUsage = !checkRequest.topic().includes(CheckRequest.Topic.TYPES);
         if (!rejecting.isEmpty() && (isAboutUsage || (!isBinding && !mayReject.test(rejecting)))) {
             violations.clear();
             unchecked.addAll(rejecting);
         }
-        return new Verdicts(List.copyOf(violations), List.copyOf(unchecked), List.copyOf(partlyChecked), verdicts);
+        return new CombinedCheckResults(List.copyOf(violations), List.copyOf(unchecked), List.copyOf(partlyChecked),
+                checkResults);
     }
 
-    private CodedViolation violation(Build build, CodedViolation problem) {
+    private CodedViolation violation(ApplicationBuild build, CodedViolation problem) {
         boolean hasOtherBuilds = builds.stream()
                 .anyMatch(it -> it.application().equals(build.application()) && !it.equals(build));
         String application = PropertyName.printable(build.application());

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
@@ -35,7 +35,7 @@ final class ExpectedApplications {
     }
 
     /** @param builds that have run on a member that is lost, or have followed it */
-    void lost(long now, Collection<Build> builds) {
+    void lost(long now, Collection<ApplicationBuild> builds) {
         expect(now, builds.stream().filter(build -> !build.isUnknown())
                 .flatMap(build -> Stream.concat(Stream.of(build.application()),
                         build.profiles().stream().filter(PropertyName::canNameApplication))));

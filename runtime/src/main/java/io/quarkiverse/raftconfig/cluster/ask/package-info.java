@@ -1,6 +1,6 @@
 /**
  * How a member asks the applications on all nodes about values (ADR 0091). Start reading at
- * {@link Applications#check}.
+ * {@link RunningApplications#check}.
  * The other side is {@code runtime.answer.LocalApplication}.
  *
  * <pre>
@@ -16,8 +16,8 @@
  * </pre>
  *
  * {@code model} has what is asked and answered. {@code writes.Inquiries} turns a write into a question, and
- * {@code writes.UsageRules} has the rules that need the verdicts. Connections are behind {@link OtherMembers} and
- * {@link Followers}, which {@code cluster.node.feed.FeedServer} implements.
+ * {@code writes.UsageRules} has the rules that need the verdicts. Connections are behind {@link MemberMessenger} and
+ * {@link ConnectedFollowers}, which {@code cluster.node.feed.FeedServer} implements.
  * A node knows which builds run below it from its {@code cluster.follow.FollowerCensus}.
  */
 @NullMarked

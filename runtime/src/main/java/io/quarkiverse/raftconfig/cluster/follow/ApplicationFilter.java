@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
@@ -106,7 +106,8 @@ final class ApplicationFilter {
         } else if (frame instanceof FeedFrame.Pending pending) {
             return passedIf(pending.outdated().byName().keySet().stream().allMatch(scope::covers), pending);
         } else if (frame instanceof FeedFrame.Census census) {
-            return passedIf(census.builds().keySet().stream().allMatch(it -> isOwn(it) || it.equals(Build.UNKNOWN)), census);
+            return passedIf(census.builds().keySet().stream().allMatch(it -> isOwn(it) || it.equals(ApplicationBuild.UNKNOWN)),
+                    census);
         } else if (frame instanceof FeedFrame.Tried tried) {
             return trial == null || trial != tried.trial() ? new Ignored() : passedIf(isOfOneInstance(tried.tally()), tried);
         } else if (frame instanceof FeedFrame.Answer answer) {
@@ -122,7 +123,7 @@ final class ApplicationFilter {
     }
 
     /** A build without profiles would be asked about all names. */
-    private boolean isOwn(Build build) {
+    private boolean isOwn(ApplicationBuild build) {
         return build.application().equals(scope.application()) && !build.profiles().isEmpty()
                 && build.profiles().stream().allMatch(scope::has);
     }
@@ -130,17 +131,19 @@ final class ApplicationFilter {
     /** What stands for the holder until its application has started. */
     FeedFrame.Builds starting() {
         return new FeedFrame.Builds(
-                List.of(Build.starting(Stream.concat(Stream.of(scope.application()), scope.profiles().stream()).toList())));
+                List.of(ApplicationBuild
+                        .starting(Stream.concat(Stream.of(scope.application()), scope.profiles().stream()).toList())));
     }
 
     private Result builds(FeedFrame.Builds announced) {
-        if (announced.builds().equals(List.of(Build.UNKNOWN))) {
+        if (announced.builds().equals(List.of(ApplicationBuild.UNKNOWN))) {
             return new Passed(starting());
         }
         // The holder can read each secret that this node can.
-        SortedMap<Build, Caveats> caveats = new TreeMap<>(announced.caveats());
-        caveats.replaceAll((build, own) -> new Caveats(own.held(), keyIds));
-        return passedIf(announced.builds().stream().allMatch(this::isOwn), new FeedFrame.Builds(announced.builds(), caveats));
+        SortedMap<ApplicationBuild, BuildConstraints> buildConstraints = new TreeMap<>(announced.buildConstraints());
+        buildConstraints.replaceAll((build, own) -> new BuildConstraints(own.held(), keyIds));
+        return passedIf(announced.builds().stream().allMatch(this::isOwn),
+                new FeedFrame.Builds(announced.builds(), buildConstraints));
     }
 
     private boolean isOfOneInstance(TrialTally tally) {
@@ -153,10 +156,10 @@ final class ApplicationFilter {
 
     private boolean isOwn(FeedResponse response) {
         if (response instanceof FeedResponse.Checked checked) {
-            return checked.verdict().findings().keySet().stream().allMatch(scope::covers);
+            return checked.checkResult().propertyResults().keySet().stream().allMatch(scope::covers);
         }
         return !(response instanceof FeedResponse.Awaited awaited)
-                || awaited.stuck().stream().allMatch(it -> it.application().equals(scope.application()));
+                || awaited.stale().stream().allMatch(it -> it.application().equals(scope.application()));
     }
 
     private Result question(FeedFrame.Ask ask) {

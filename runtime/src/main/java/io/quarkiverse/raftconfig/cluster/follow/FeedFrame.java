@@ -12,10 +12,10 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 
@@ -65,29 +65,32 @@ public sealed interface FeedFrame {
      * From a follower, at first and after changes: which builds of applications run on it and below it. Sources of an earlier
      * version ignore it.
      *
-     * @param caveats of these builds; missing for instances of an earlier version, and for those below them
+     * @param buildConstraints of these builds; missing for instances of an earlier version, and for those below them
      */
-    record Builds(List<Build> builds, SortedMap<Build, Caveats> caveats) implements FeedFrame {
+    record Builds(List<ApplicationBuild> builds,
+            SortedMap<ApplicationBuild, BuildConstraints> buildConstraints) implements FeedFrame {
         public Builds {
             builds = List.copyOf(builds);
-            SortedMap<Build, Caveats> listed = new TreeMap<>(caveats);
+            SortedMap<ApplicationBuild, BuildConstraints> listed = new TreeMap<>(buildConstraints);
             listed.keySet().retainAll(new TreeSet<>(builds));
-            caveats = Collections.unmodifiableSortedMap(listed);
+            buildConstraints = Collections.unmodifiableSortedMap(listed);
         }
 
-        public Builds(List<Build> builds) {
+        public Builds(List<ApplicationBuild> builds) {
             this(builds, Collections.emptySortedMap());
         }
 
         /**
          * What a node announces for itself and its followers.
          *
-         * @param ownCaveats null while its application starts
+         * @param ownConstraints null while its application starts
          */
-        public static Builds of(Build own, @Nullable Caveats ownCaveats, SortedSet<Build> below,
-                SortedMap<Build, Caveats> caveatsBelow) {
-            return new Builds(List.copyOf(Build.announced(below, own)),
-                    ownCaveats == null ? caveatsBelow : Caveats.sum(Stream.of(Map.of(own, ownCaveats), caveatsBelow)));
+        public static Builds of(ApplicationBuild own, @Nullable BuildConstraints ownConstraints,
+                SortedSet<ApplicationBuild> below,
+                SortedMap<ApplicationBuild, BuildConstraints> constraintsBelow) {
+            return new Builds(List.copyOf(ApplicationBuild.announced(below, own)),
+                    ownConstraints == null ? constraintsBelow
+                            : BuildConstraints.sum(Stream.of(Map.of(own, ownConstraints), constraintsBelow)));
         }
     }
 
@@ -95,34 +98,35 @@ public sealed interface FeedFrame {
      * From a follower, after changes: the instances that use older values until a restart, including the follower itself.
      * Sources of an earlier version ignore it.
      */
-    record Pending(Outdated outdated) implements FeedFrame {
+    record Pending(OutdatedInstances outdated) implements FeedFrame {
     }
 
     /**
      * From a follower, at most once a second after changes: the instances on it and below it. Between members, an empty one
      * asks for that of the other member. Nodes of an earlier version ignore it.
      *
-     * @param builds has {@link Build#UNKNOWN} for the instances that don't report
+     * @param builds has {@link ApplicationBuild#UNKNOWN} for the instances that don't report
      */
-    record Census(SortedMap<Build, Instances> builds) implements FeedFrame {
+    record Census(SortedMap<ApplicationBuild, BuildInstances> builds) implements FeedFrame {
         public static final Census EMPTY = new Census(Collections.emptySortedMap());
 
-        public static Census of(Build build, Instances instances) {
+        public static Census of(ApplicationBuild build, BuildInstances instances) {
             return new Census(new TreeMap<>(Map.of(build, instances)));
         }
 
-        public Census map(UnaryOperator<Instances> change) {
-            SortedMap<Build, Instances> changed = new TreeMap<>(builds);
+        public Census map(UnaryOperator<BuildInstances> change) {
+            SortedMap<ApplicationBuild, BuildInstances> changed = new TreeMap<>(builds);
             changed.replaceAll((build, instances) -> change.apply(instances));
             return new Census(Collections.unmodifiableSortedMap(changed));
         }
 
-        /** Builds beyond {@link Build#ANNOUNCED_MAX} count as unknown. */
+        /** Builds beyond {@link ApplicationBuild#ANNOUNCED_MAX} count as unknown. */
         public static Census sum(Stream<Census> parts) {
-            SortedMap<Build, Instances> all = new TreeMap<>();
+            SortedMap<ApplicationBuild, BuildInstances> all = new TreeMap<>();
             parts.forEach(part -> part.builds.forEach((build, instances) -> all.merge(
-                    all.size() < Build.ANNOUNCED_MAX || all.containsKey(build) ? build : Build.UNKNOWN, instances,
-                    Instances::and)));
+                    all.size() < ApplicationBuild.ANNOUNCED_MAX || all.containsKey(build) ? build : ApplicationBuild.UNKNOWN,
+                    instances,
+                    BuildInstances::and)));
             return new Census(Collections.unmodifiableSortedMap(all));
         }
     }
@@ -210,7 +214,7 @@ public sealed interface FeedFrame {
      *        were received before
      * @param about null if it was received before, or if a node of an earlier version has sent the frame or passed it on
      */
-    record Try(long trial, Step step, long revision, List<String> leftOut, List<Build> one,
+    record Try(long trial, Step step, long revision, List<String> leftOut, List<ApplicationBuild> one,
             @Nullable Bytes changes, @Nullable About about) implements FeedFrame {
         public Try {
             leftOut = List.copyOf(leftOut);

@@ -8,12 +8,12 @@ import java.util.SortedMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationCodec;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Description;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.ask.model.ReasonCodec;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Use;
@@ -67,24 +67,25 @@ public final class FeedFrameCodec {
             .add(3, FeedRequest.Await.class, (out, it) -> out.i64(it.revision()), in -> new FeedRequest.Await(in.natural()))
             .add(4, FeedRequest.Check.class, (out, it) -> {
                 out.field(it.build(), ApplicationCodec::write).bytes(it.values());
-                if (it.inquiry() != null) {
-                    ApplicationCodec.write(out, it.inquiry());
+                if (it.checkRequest() != null) {
+                    ApplicationCodec.write(out, it.checkRequest());
                 }
             }, (in, version) -> new FeedRequest.Check(ApplicationCodec.build(in), in.bytes(),
-                    version < EXTENDED ? null : ApplicationCodec.inquiry(in)));
+                    version < EXTENDED ? null : ApplicationCodec.checkRequest(in)));
 
     private static final Variants<FeedResponse, Integer> REPLIES = new Variants<FeedResponse, Integer>()
             .add(1, FeedResponse.Written.class,
-                    (out, it) -> out.field(it.clusterRevision(), FeedFrameCodec::write).bytes(it.outcome()).field(it.verdicts(),
+                    (out, it) -> out.field(it.clusterRevision(), FeedFrameCodec::write).bytes(it.outcome()).field(
+                            it.checkResults(),
                             FeedFrameCodec::write),
-                    (in, version) -> new FeedResponse.Written(clusterRevision(in), in.bytes(), verdicts(in, version)))
+                    (in, version) -> new FeedResponse.Written(clusterRevision(in), in.bytes(), checkResults(in, version)))
             .add(2, FeedResponse.ReadAt.class,
-                    (out, it) -> out.field(it.clusterRevision(), FeedFrameCodec::write).field(it.verdicts(),
+                    (out, it) -> out.field(it.clusterRevision(), FeedFrameCodec::write).field(it.checkResults(),
                             FeedFrameCodec::write),
-                    (in, version) -> new FeedResponse.ReadAt(clusterRevision(in), verdicts(in, version)))
+                    (in, version) -> new FeedResponse.ReadAt(clusterRevision(in), checkResults(in, version)))
             .add(3, FeedResponse.Awaited.class, FeedFrameCodec::write,
                     (in, version) -> new FeedResponse.Awaited(in.natural(), in.natural(), in.natural(),
-                            version < EXTENDED ? List.of() : in.all(20, ApplicationCodec::stuckPlace)))
+                            version < EXTENDED ? List.of() : in.all(20, ApplicationCodec::staleReader)))
             .add(4, FeedResponse.Failed.class, FeedFrameCodec::write, FeedFrameCodec::failed)
             .add(5, FeedResponse.Checked.class, FeedFrameCodec::write, FeedFrameCodec::checked);
 
@@ -178,7 +179,7 @@ public final class FeedFrameCodec {
             return version(answer.response());
         } else if (frame instanceof FeedFrame.Census census) {
             return ApplicationCodec.version(census.builds());
-        } else if (frame instanceof FeedFrame.Builds announced && !announced.caveats().isEmpty()) {
+        } else if (frame instanceof FeedFrame.Builds announced && !announced.buildConstraints().isEmpty()) {
             return EXTENDED_AGAIN;
         }
         return isExtended(frame) ? EXTENDED : 1;
@@ -186,7 +187,7 @@ public final class FeedFrameCodec {
 
     private static boolean isExtended(FeedFrame frame) {
         if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
-            return check.inquiry() != null;
+            return check.checkRequest() != null;
         } else if (frame instanceof FeedFrame.Follow follow) {
             return follow.servesHolders();
         } else if (frame instanceof FeedFrame.Try request) {
@@ -202,55 +203,55 @@ public final class FeedFrameCodec {
 
     private static int version(FeedResponse response) {
         if (response instanceof FeedResponse.Written written) {
-            return version(written.verdicts());
+            return version(written.checkResults());
         } else if (response instanceof FeedResponse.ReadAt read) {
-            return version(read.verdicts());
+            return version(read.checkResults());
         } else if (response instanceof FeedResponse.Awaited awaited) {
-            return awaited.stuck().isEmpty() ? 1 : EXTENDED;
+            return awaited.stale().isEmpty() ? 1 : EXTENDED;
         } else if (response instanceof FeedResponse.Failed failed) {
             return failed.violations().isEmpty() ? 1 : EXTENDED;
         } else if (response instanceof FeedResponse.Checked checked && hasCodes(checked)) {
             return WITH_CODES;
         } else if (response instanceof FeedResponse.Checked checked && deployedIn(checked) != null) {
             return WITH_DEPLOYED;
-        } else if (response instanceof FeedResponse.Checked checked && !checked.verdict().remaining().isEmpty()) {
+        } else if (response instanceof FeedResponse.Checked checked && !checked.checkResult().remaining().isEmpty()) {
             return EXTENDED_AGAIN;
         }
         return response instanceof FeedResponse.Checked checked
-                && (!checked.verdict().equals(Verdict.NONE) || checked.description() != null) ? EXTENDED : 1;
+                && (!checked.checkResult().equals(CheckResult.NONE) || checked.description() != null) ? EXTENDED : 1;
     }
 
-    private static int version(Verdicts verdicts) {
-        return verdicts.byBuild() != null ? EXTENDED_AGAIN : verdicts.unchecked().isEmpty() ? 1 : EXTENDED;
+    private static int version(CombinedCheckResults checkResults) {
+        return checkResults.byBuild() != null ? EXTENDED_AGAIN : checkResults.unchecked().isEmpty() ? 1 : EXTENDED;
     }
 
-    private static void write(ByteWriter out, Verdicts verdicts) {
-        if (version(verdicts) >= EXTENDED) {
-            out.all(verdicts.unchecked(), ByteWriter::string);
+    private static void write(ByteWriter out, CombinedCheckResults checkResults) {
+        if (version(checkResults) >= EXTENDED) {
+            out.all(checkResults.unchecked(), ByteWriter::string);
         }
-        if (verdicts.byBuild() != null) {
-            out.all(verdicts.partlyChecked(), ByteWriter::string);
-            ApplicationCodec.writeMap(out, verdicts.byBuild(), ApplicationCodec::write, ApplicationCodec::write);
+        if (checkResults.byBuild() != null) {
+            out.all(checkResults.partlyChecked(), ByteWriter::string);
+            ApplicationCodec.writeMap(out, checkResults.byBuild(), ApplicationCodec::write, ApplicationCodec::write);
         }
     }
 
-    private static Verdicts verdicts(ByteReader in, int version) {
+    private static CombinedCheckResults checkResults(ByteReader in, int version) {
         List<String> unchecked = version < EXTENDED ? List.of() : in.all(4, ByteReader::string);
-        return version < EXTENDED_AGAIN ? new Verdicts(unchecked, List.of(), null)
-                : new Verdicts(unchecked, in.all(4, ByteReader::string),
-                        ApplicationCodec.map(in, ApplicationCodec::build, ApplicationCodec::verdict));
+        return version < EXTENDED_AGAIN ? new CombinedCheckResults(unchecked, List.of(), null)
+                : new CombinedCheckResults(unchecked, in.all(4, ByteReader::string),
+                        ApplicationCodec.map(in, ApplicationCodec::build, ApplicationCodec::checkResult));
     }
 
     private static void write(ByteWriter out, FeedResponse.Checked checked) {
         out.all(checked.problems(), ReasonCodec::writeText);
         int version = version(checked);
         if (version >= EXTENDED) {
-            out.field(checked.verdict(), ApplicationCodec::write).optional(checked.description(), ApplicationCodec::write);
+            out.field(checked.checkResult(), ApplicationCodec::write).optional(checked.description(), ApplicationCodec::write);
         }
         if (version >= EXTENDED_AGAIN) {
-            ApplicationCodec.writeRemaining(out, checked.verdict());
+            ApplicationCodec.writeRemaining(out, checked.checkResult());
         }
-        Description description = checked.description();
+        SchemaDescription description = checked.description();
         if (version >= WITH_DEPLOYED && description != null) {
             out.all(Objects.requireNonNullElse(description.deployed(), List.of()), ApplicationCodec::write);
         }
@@ -263,12 +264,12 @@ public final class FeedFrameCodec {
     }
 
     private static boolean hasCodes(FeedResponse.Checked checked) {
-        Description description = checked.description();
+        SchemaDescription description = checked.description();
         return checked.problems().stream().anyMatch(it -> !it.reason().is(ReasonCode.UNSPECIFIED))
                 || (description != null && description.declarations().stream().anyMatch(it -> !it.valueType().isEmpty()));
     }
 
-    private static @Nullable List<Description.Deployed> deployedIn(FeedResponse.Checked checked) {
+    private static @Nullable List<SchemaDescription.Deployed> deployedIn(FeedResponse.Checked checked) {
         return checked.description() == null ? null : checked.description().deployed();
     }
 
@@ -277,10 +278,10 @@ public final class FeedFrameCodec {
         if (version < EXTENDED) {
             return new FeedResponse.Checked(problems);
         }
-        Verdict verdict = ApplicationCodec.verdict(in);
-        Description description = in.optional(ApplicationCodec::description);
+        CheckResult checkResult = ApplicationCodec.checkResult(in);
+        SchemaDescription description = in.optional(ApplicationCodec::description);
         if (version >= EXTENDED_AGAIN) {
-            verdict = ApplicationCodec.withRemaining(in, verdict);
+            checkResult = ApplicationCodec.withRemaining(in, checkResult);
         }
         if (version >= WITH_DEPLOYED && description != null) {
             description = description.with(in.all(13, ApplicationCodec::deployed));
@@ -292,7 +293,7 @@ public final class FeedFrameCodec {
                 description = ApplicationCodec.withValueTypes(in, hasDeployed ? description : description.with(null));
             }
         }
-        return new FeedResponse.Checked(problems, verdict, description);
+        return new FeedResponse.Checked(problems, checkResult, description);
     }
 
     private static void write(ByteWriter out, FeedResponse.Failed failed) {
@@ -309,25 +310,26 @@ public final class FeedFrameCodec {
 
     private static void write(ByteWriter out, FeedResponse.Awaited awaited) {
         out.i64(awaited.followers()).i64(awaited.behind()).i64(awaited.lost());
-        if (!awaited.stuck().isEmpty()) {
-            out.all(awaited.stuck(), ApplicationCodec::write);
+        if (!awaited.stale().isEmpty()) {
+            out.all(awaited.stale(), ApplicationCodec::write);
         }
     }
 
     private static void write(ByteWriter out, FeedFrame.Builds announced) {
         out.all(announced.builds(), ApplicationCodec::write);
-        if (!announced.caveats().isEmpty()) {
-            ApplicationCodec.writeMap(out, announced.caveats(), ApplicationCodec::write, ApplicationCodec::write);
+        if (!announced.buildConstraints().isEmpty()) {
+            ApplicationCodec.writeMap(out, announced.buildConstraints(), ApplicationCodec::write, ApplicationCodec::write);
         }
     }
 
     private static FeedFrame.Builds builds(ByteReader in, int version) {
-        List<Build> builds = new ArrayList<>(in.all(8, ApplicationCodec::build));
+        List<ApplicationBuild> builds = new ArrayList<>(in.all(8, ApplicationCodec::build));
         if (version < EXTENDED && builds.size() >= FORMER_BUILDS_MAX) {
-            builds.add(Build.UNKNOWN);
+            builds.add(ApplicationBuild.UNKNOWN);
         }
         return version < EXTENDED_AGAIN ? new FeedFrame.Builds(builds)
-                : new FeedFrame.Builds(builds, ApplicationCodec.map(in, ApplicationCodec::build, ApplicationCodec::caveats));
+                : new FeedFrame.Builds(builds,
+                        ApplicationCodec.map(in, ApplicationCodec::build, ApplicationCodec::buildConstraints));
     }
 
     private static void write(ByteWriter out, ClusterRevision clusterRevision) {
@@ -354,7 +356,7 @@ public final class FeedFrameCodec {
                 version < EXTENDED ? Collections.emptySortedMap() : uses(in));
     }
 
-    private static SortedMap<Build, Use> uses(ByteReader in) {
+    private static SortedMap<ApplicationBuild, Use> uses(ByteReader in) {
         return ApplicationCodec.map(in, ApplicationCodec::build, from -> ApplicationCodec.constant(USES, from));
     }
 

@@ -2,9 +2,9 @@ package io.quarkiverse.raftconfig.cluster.follow;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 
@@ -40,15 +40,15 @@ public sealed interface FeedRequest {
      * so
      * earlier versions never get this question.
      *
-     * @param values as {@link Inquiry#values}
-     * @param inquiry null if a node of an earlier version has sent the question or passed it on
+     * @param values as {@link CheckRequest#values}
+     * @param checkRequest null if a node of an earlier version has sent the question or passed it on
      */
-    record Check(Build build, Bytes values, @Nullable Inquiry inquiry) implements FeedRequest {
+    record Check(ApplicationBuild build, Bytes values, @Nullable CheckRequest checkRequest) implements FeedRequest {
     }
 
     /**
      * Answered when all followers that are connected now use this revision, or shortly before the timeout. A source passes it
-     * down to those that have announced {@link Caveats}: earlier versions would not answer.
+     * down to those that have announced {@link BuildConstraints}: earlier versions would not answer.
      */
     record Await(long revision) implements FeedRequest {
         /** How long to wait, so that the answer arrives within {@code timeoutMillis}. */

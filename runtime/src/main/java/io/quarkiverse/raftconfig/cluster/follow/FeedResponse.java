@@ -5,10 +5,10 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Description;
-import io.quarkiverse.raftconfig.cluster.ask.model.StuckPlace;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
+import io.quarkiverse.raftconfig.cluster.ask.model.StaleReader;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 
@@ -26,17 +26,17 @@ public sealed interface FeedResponse {
      *
      * @param clusterRevision of a state that shows it
      * @param outcome an encoded {@code Outcome}
-     * @param verdicts of the applications that the member has asked
+     * @param checkResults of the applications that the member has asked
      */
-    record Written(ClusterRevision clusterRevision, Bytes outcome, Verdicts verdicts) implements FeedResponse {
+    record Written(ClusterRevision clusterRevision, Bytes outcome, CombinedCheckResults checkResults) implements FeedResponse {
     }
 
     /**
      * A state at {@code clusterRevision} or later shows all that was written before the question.
      *
-     * @param verdicts as in {@link Written}, for a dry run
+     * @param checkResults as in {@link Written}, for a dry run
      */
-    record ReadAt(ClusterRevision clusterRevision, Verdicts verdicts) implements FeedResponse {
+    record ReadAt(ClusterRevision clusterRevision, CombinedCheckResults checkResults) implements FeedResponse {
     }
 
     /**
@@ -45,13 +45,14 @@ public sealed interface FeedResponse {
      * @param problems why it rejects the write; empty if it does not
      * @param description null unless it was asked for its schema
      */
-    record Checked(List<CodedViolation> problems, Verdict verdict, @Nullable Description description) implements FeedResponse {
+    record Checked(List<CodedViolation> problems, CheckResult checkResult,
+            @Nullable SchemaDescription description) implements FeedResponse {
         public Checked {
             problems = List.copyOf(problems);
         }
 
         public Checked(List<CodedViolation> problems) {
-            this(problems, Verdict.NONE, null);
+            this(problems, CheckResult.NONE, null);
         }
     }
 
@@ -61,17 +62,17 @@ public sealed interface FeedResponse {
      * @param followers all of them
      * @param behind how many of them may lack it, or have a place that does not use its values
      * @param lost how many of them have disconnected since: they may follow another node
-     * @param stuck the first {@link #STUCK_MAX} of these places
+     * @param stale the first {@link #STALE_MAX} of these places
      */
-    record Awaited(long followers, long behind, long lost, List<StuckPlace> stuck) implements FeedResponse {
+    record Awaited(long followers, long behind, long lost, List<StaleReader> stale) implements FeedResponse {
 
-        private static final int STUCK_MAX = 20;
+        private static final int STALE_MAX = 20;
 
         /** Of a node without followers. */
         public static final Awaited NOBODY = new Awaited(0, 0, 0);
 
         public Awaited {
-            stuck = stuck.stream().limit(STUCK_MAX).toList();
+            stale = stale.stream().limit(STALE_MAX).toList();
         }
 
         public Awaited(long followers, long behind, long lost) {
@@ -80,7 +81,7 @@ public sealed interface FeedResponse {
 
         public Awaited and(Awaited other) {
             return new Awaited(followers + other.followers, behind + other.behind, lost + other.lost,
-                    Stream.concat(stuck.stream(), other.stuck.stream()).toList());
+                    Stream.concat(stale.stream(), other.stale.stream()).toList());
         }
 
         /** For a follower, which does not learn what other applications have. */

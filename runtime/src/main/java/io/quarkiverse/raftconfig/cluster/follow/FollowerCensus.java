@@ -9,10 +9,10 @@ import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 
 /**
  * All that a node knows about the instances that follow it, directly or through others. Not thread-safe.
@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
  *
  * <pre>
  * Report    how many, and their lowest revision     {@link #total}
- * Builds    which builds can be asked               {@link #builds}, {@link #caveats}
+ * Builds    which builds can be asked               {@link #builds}, {@link #buildConstraints}
  * Pending   how many need a restart                 {@link #outdated}
  * Census    the condition of each build             {@link #instances}
  * </pre>
@@ -30,23 +30,24 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
 public final class FollowerCensus {
     private final SortedMap<Long, Subtree> byLink = new TreeMap<>();
     /** Null if it must be computed again. */
-    private @Nullable SortedSet<Build> builds;
+    private @Nullable SortedSet<ApplicationBuild> builds;
     /** Null if it must be computed again. */
-    private @Nullable SortedMap<Build, Caveats> caveats;
+    private @Nullable SortedMap<ApplicationBuild, BuildConstraints> buildConstraints;
     /** Null if it must be computed again. */
-    private @Nullable Outdated outdated;
+    private @Nullable OutdatedInstances outdated;
 
     /** One direct follower, with those below it. Until it reports, it is one unknown instance without a state. */
     private static final class Subtree {
         final FollowerFeed feed;
         FeedFrame.Report total = new FeedFrame.Report(1, 0);
         FeedFrame.Builds announced;
-        Outdated outdated = Outdated.NONE;
+        OutdatedInstances outdated = OutdatedInstances.NONE;
         FeedFrame.Census instances = FeedFrame.Census.EMPTY;
 
         Subtree(FollowerFeed feed) {
             this.feed = feed;
-            this.announced = feed.filter == null ? new FeedFrame.Builds(List.of(Build.UNKNOWN)) : feed.filter.starting();
+            this.announced = feed.filter == null ? new FeedFrame.Builds(List.of(ApplicationBuild.UNKNOWN))
+                    : feed.filter.starting();
         }
 
         FeedFrame.Report total() {
@@ -61,7 +62,8 @@ public final class FollowerCensus {
         /** A follower of an earlier version reports only how many there are. */
         private FeedFrame.Census instancesOrUnknown() {
             return total.followers() == 0 || !instances.builds().isEmpty() ? instances
-                    : FeedFrame.Census.of(Build.UNKNOWN, Instances.of(total.followers(), total.lowestRevision()));
+                    : FeedFrame.Census.of(ApplicationBuild.UNKNOWN,
+                            BuildInstances.of(total.followers(), total.lowestRevision()));
         }
     }
 
@@ -76,7 +78,7 @@ public final class FollowerCensus {
     void remove(long link) {
         if (byLink.remove(link) != null) {
             builds = null;
-            caveats = null;
+            buildConstraints = null;
             outdated = null;
         }
     }
@@ -96,12 +98,12 @@ public final class FollowerCensus {
             subtree.total = report;
         } else if (frame instanceof FeedFrame.Builds announced) {
             subtree.announced = new FeedFrame.Builds(
-                    List.copyOf(Build.limited(announced.builds().stream().limit(mayServe ? Long.MAX_VALUE : 1))),
-                    announced.caveats());
+                    List.copyOf(ApplicationBuild.limited(announced.builds().stream().limit(mayServe ? Long.MAX_VALUE : 1))),
+                    announced.buildConstraints());
             builds = null;
-            caveats = null;
+            buildConstraints = null;
         } else if (frame instanceof FeedFrame.Pending pending) {
-            subtree.outdated = mayServe ? pending.outdated() : Outdated.of(pending.outdated().byName().keySet());
+            subtree.outdated = mayServe ? pending.outdated() : OutdatedInstances.of(pending.outdated().byName().keySet());
             outdated = null;
         } else if (frame instanceof FeedFrame.Census census) {
             subtree.instances = mayServe ? census : firstInstance(census);
@@ -124,44 +126,45 @@ public final class FollowerCensus {
         return subtree == null ? FeedFrame.Report.NONE : subtree.total();
     }
 
-    /** See {@link Build#limited}. */
-    public SortedSet<Build> builds() {
-        SortedSet<Build> all = builds;
+    /** See {@link ApplicationBuild#limited}. */
+    public SortedSet<ApplicationBuild> builds() {
+        SortedSet<ApplicationBuild> all = builds;
         if (all == null) {
             all = Collections.unmodifiableSortedSet(
-                    Build.limited(byLink.values().stream().flatMap(it -> it.announced.builds().stream()).sorted()));
+                    ApplicationBuild.limited(byLink.values().stream().flatMap(it -> it.announced.builds().stream()).sorted()));
             builds = all;
         }
         return all;
     }
 
     /** Of the {@link #builds}, as far as they are announced. */
-    public SortedMap<Build, Caveats> caveats() {
-        SortedMap<Build, Caveats> all = caveats;
+    public SortedMap<ApplicationBuild, BuildConstraints> buildConstraints() {
+        SortedMap<ApplicationBuild, BuildConstraints> all = buildConstraints;
         if (all == null) {
-            all = Caveats.sum(byLink.values().stream().map(it -> it.announced.caveats()));
-            caveats = all;
+            all = BuildConstraints.sum(byLink.values().stream().map(it -> it.announced.buildConstraints()));
+            buildConstraints = all;
         }
         return all;
     }
 
     /** The direct followers that answer a {@link FeedRequest.Await}. */
     List<Long> linksThatAwait() {
-        return byLink.entrySet().stream().filter(it -> !it.getValue().announced.caveats().isEmpty()).map(Map.Entry::getKey)
+        return byLink.entrySet().stream().filter(it -> !it.getValue().announced.buildConstraints().isEmpty())
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
     /** The direct followers that have {@code build}, themselves or below them. */
-    List<Long> linksTo(Build build) {
+    List<Long> linksTo(ApplicationBuild build) {
         return byLink.entrySet().stream().filter(it -> it.getValue().announced.builds().contains(build)).map(Map.Entry::getKey)
                 .toList();
     }
 
     /** The followers that use older values until they restart. */
-    public Outdated outdated() {
-        Outdated all = outdated;
+    public OutdatedInstances outdated() {
+        OutdatedInstances all = outdated;
         if (all == null) {
-            all = byLink.values().stream().map(it -> it.outdated).reduce(Outdated.NONE, Outdated::and);
+            all = byLink.values().stream().map(it -> it.outdated).reduce(OutdatedInstances.NONE, OutdatedInstances::and);
             outdated = all;
         }
         return all;

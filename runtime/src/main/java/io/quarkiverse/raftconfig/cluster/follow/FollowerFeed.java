@@ -7,7 +7,7 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.properties.state.DeltaEncoder;
 import io.quarkiverse.raftconfig.properties.state.History;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -136,7 +136,7 @@ final class FollowerFeed {
             ClusterRevision clusterRevision = answer.response().shownAt();
             return clusterRevision == null ? 0 : clusterRevision.revision();
         } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
-            return check.inquiry() == null ? 0 : check.inquiry().revision();
+            return check.checkRequest() == null ? 0 : check.checkRequest().revision();
         }
         return frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Await await ? await.revision() : 0;
     }
@@ -173,13 +173,13 @@ final class FollowerFeed {
     }
 
     /** Adds what this node knows about the credentials of instances that the follower has reported. */
-    Instances withCredentials(Instances reported) {
+    BuildInstances withCredentials(BuildInstances reported) {
         if (filter != null) {
             return reported.using(filter.token.id());
         } else if (identity.kind() != FollowerIdentity.Kind.PEER) {
             return reported.withCredentials(Map.of());
         }
-        return follower.address() == null ? reported.using(Instances.PEER) : reported;
+        return follower.address() == null ? reported.using(BuildInstances.PEER) : reported;
     }
 
     /** Asks the follower to leave. If it was accepted, it is served until it does. */

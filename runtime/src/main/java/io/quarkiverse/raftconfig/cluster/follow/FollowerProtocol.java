@@ -11,10 +11,10 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -69,14 +69,14 @@ public final class FollowerProtocol {
 
     private FeedFrame.Report reported = FeedFrame.Report.NONE;
     private long reportedAtMillis;
-    private Build own = Build.UNKNOWN;
-    private @Nullable Caveats ownCaveats;
+    private ApplicationBuild own = ApplicationBuild.UNKNOWN;
+    private @Nullable BuildConstraints ownConstraints;
     /** What the source knows of the builds on this node and below it; null for nothing. */
     private FeedFrame.@Nullable Builds announced;
     private long announcedAtMillis;
-    private Instances ownCondition = Instances.of(1, 0);
+    private BuildInstances ownCondition = BuildInstances.of(1, 0);
     /** What the source knows of old values on this node and below it. */
-    private Outdated reportedOutdated = Outdated.NONE;
+    private OutdatedInstances reportedOutdated = OutdatedInstances.NONE;
     private FeedFrame.Census counted = FeedFrame.Census.EMPTY;
     private long countedAtMillis;
 
@@ -107,13 +107,13 @@ public final class FollowerProtocol {
     }
 
     /** The application of this node has started. Announced at the next step. */
-    public void runs(Build build) {
+    public void runs(ApplicationBuild build) {
         own = build;
     }
 
     /** Sets the caveats of the application on this node. Announced at the next step. */
-    public void reportCaveats(Caveats caveats) {
-        ownCaveats = caveats;
+    public void reportConstraints(BuildConstraints buildConstraints) {
+        ownConstraints = buildConstraints;
     }
 
     /** Whether a source has accepted this node, and is still connected. */
@@ -122,7 +122,7 @@ public final class FollowerProtocol {
     }
 
     /** Sets what the next reports say about the application on this node. */
-    public void reportCondition(Instances condition) {
+    public void reportCondition(BuildInstances condition) {
         ownCondition = condition;
     }
 
@@ -264,7 +264,7 @@ public final class FollowerProtocol {
         dialAtMillis = now + random.nextLong(settings.moveMillisMin(), settings.moveMillisMax() + 1);
         reportedAtMillis = now - FeedTiming.ALIVE_MILLIS;
         announced = null;
-        reportedOutdated = Outdated.NONE;
+        reportedOutdated = OutdatedInstances.NONE;
         counted = FeedFrame.Census.EMPTY;
         onAlive(now, upstream, alive);
         sendUp(upstream, requests.toSend(now, true));
@@ -438,7 +438,7 @@ public final class FollowerProtocol {
             reported = below;
             reportedAtMillis = now;
             sendUp(upstream, List.of(below));
-            Outdated outdated = feedProtocol.census().outdated().and(ownCondition.outdated());
+            OutdatedInstances outdated = feedProtocol.census().outdated().and(ownCondition.outdated());
             if (!outdated.equals(reportedOutdated)) {
                 reportedOutdated = outdated;
                 sendUp(upstream, List.of(new FeedFrame.Pending(outdated)));
@@ -448,14 +448,14 @@ public final class FollowerProtocol {
     }
 
     private void count(long now, FeedSource to, long revision) {
-        boolean isDue = counted.builds().isEmpty() ? !own.equals(Build.UNKNOWN)
+        boolean isDue = counted.builds().isEmpty() ? !own.equals(ApplicationBuild.UNKNOWN)
                 : now - countedAtMillis >= FeedTiming.ALIVE_MILLIS;
         if (isDue) {
             countedAtMillis = now;
             // The source knows the credentials of a node that does not serve.
-            Instances single = ownCondition.single(revision);
+            BuildInstances single = ownCondition.single(revision);
             FeedFrame.Census census = FeedFrame.Census.sum(Stream.of(
-                    FeedFrame.Census.of(own, settings.address() == null ? single : single.using(Instances.PEER)),
+                    FeedFrame.Census.of(own, settings.address() == null ? single : single.using(BuildInstances.PEER)),
                     feedProtocol.census().instances()));
             if (!census.equals(counted)) {
                 counted = census;
@@ -468,8 +468,8 @@ public final class FollowerProtocol {
         if (announced != null && now - announcedAtMillis < FeedTiming.REPORT_MILLIS_MIN) {
             return;
         }
-        FeedFrame.Builds builds = FeedFrame.Builds.of(own, ownCaveats, feedProtocol.census().builds(),
-                feedProtocol.census().caveats());
+        FeedFrame.Builds builds = FeedFrame.Builds.of(own, ownConstraints, feedProtocol.census().builds(),
+                feedProtocol.census().buildConstraints());
         if (!builds.equals(announced)) {
             announced = builds;
             announcedAtMillis = now;

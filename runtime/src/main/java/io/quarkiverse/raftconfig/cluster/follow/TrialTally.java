@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
@@ -27,8 +27,8 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
  * @param uses what each build has done with the values. Instances of an earlier version don't report it
  */
 public record TrialTally(long open, long fine, long objected, long lost, long skipped, long failingWithoutValues,
-        List<Build> readyBuilds,
-        List<InstanceResult> results, SortedMap<Build, Use> uses) {
+        List<ApplicationBuild> readyBuilds,
+        List<InstanceResult> results, SortedMap<ApplicationBuild, Use> uses) {
 
     public static final TrialTally NOBODY = new TrialTally(0, 0, 0, 0, 0, 0, List.of(), List.of());
 
@@ -42,14 +42,14 @@ public record TrialTally(long open, long fine, long objected, long lost, long sk
     static final int RESULTS_MAX = 16;
 
     public TrialTally {
-        readyBuilds = readyBuilds.stream().sorted().distinct().limit(Build.ANNOUNCED_MAX).toList();
+        readyBuilds = readyBuilds.stream().sorted().distinct().limit(ApplicationBuild.ANNOUNCED_MAX).toList();
         results = results.stream().sorted(Comparator.comparing(InstanceResult::vote)).limit(RESULTS_MAX).toList();
         uses = Collections.unmodifiableSortedMap(new TreeMap<>(uses));
     }
 
     /** Without {@link #uses}. */
     public TrialTally(long open, long fine, long objected, long lost, long skipped, long failingWithoutValues,
-            List<Build> readyBuilds,
+            List<ApplicationBuild> readyBuilds,
             List<InstanceResult> results) {
         this(open, fine, objected, lost, skipped, failingWithoutValues, readyBuilds, results, Collections.emptySortedMap());
     }
@@ -94,7 +94,7 @@ public record TrialTally(long open, long fine, long objected, long lost, long sk
     }
 
     /** One instance, which could be asked. */
-    public static TrialTally of(Build build, InstanceResult result) {
+    public static TrialTally of(ApplicationBuild build, InstanceResult result) {
         Vote vote = result.vote();
         return new TrialTally(vote == Vote.OPEN ? 1 : 0, vote == Vote.FINE ? 1 : 0, vote == Vote.OBJECTED ? 1 : 0,
                 vote == Vote.LOST ? 1 : 0, 0, 0, List.of(build), List.of(result));
@@ -115,7 +115,7 @@ public record TrialTally(long open, long fine, long objected, long lost, long sk
 
     /** In one pass: a node may have hundreds of parts below it, with hundreds of builds. */
     public static TrialTally sum(List<TrialTally> parts) {
-        SortedMap<Build, Use> uses = new TreeMap<>();
+        SortedMap<ApplicationBuild, Use> uses = new TreeMap<>();
         parts.forEach(part -> part.uses
                 .forEach((build, use) -> uses.merge(build, use, (one, two) -> one.compareTo(two) > 0 ? one : two)));
         return new TrialTally(sum(parts, it -> it.open), sum(parts, it -> it.fine), sum(parts, it -> it.objected),
@@ -129,7 +129,7 @@ public record TrialTally(long open, long fine, long objected, long lost, long sk
     }
 
     /** The same with what this build has done. */
-    public TrialTally using(Build build, Use use) {
+    public TrialTally using(ApplicationBuild build, Use use) {
         return and(new TrialTally(0, 0, 0, 0, 0, 0, List.of(), List.of(), new TreeMap<>(Map.of(build, use))));
     }
 

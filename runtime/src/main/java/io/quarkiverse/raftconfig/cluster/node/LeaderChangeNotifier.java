@@ -5,8 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.ListenerNotifier;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
-import io.quarkiverse.raftconfig.cluster.node.host.Notifier;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftCore;
@@ -14,12 +14,12 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /** Logs changes of the leader, and notifies the rest of the node and its listeners. Lives on the loop. */
 final class LeaderChangeNotifier extends NodePart {
-    private final Notifier notifier;
+    private final ListenerNotifier notifier;
     private final Runnable onChange;
     private @Nullable NodeId lastLeader;
     private long lastLeaderTerm;
 
-    LeaderChangeNotifier(HostParts parts, Notifier notifier, Runnable onChange) {
+    LeaderChangeNotifier(HostParts parts, ListenerNotifier notifier, Runnable onChange) {
         super(parts);
         this.notifier = notifier;
         this.onChange = onChange;

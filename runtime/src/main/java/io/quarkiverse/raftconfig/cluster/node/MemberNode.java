@@ -9,11 +9,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.cluster.ask.Applications;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
@@ -59,19 +59,20 @@ public interface MemberNode extends Node {
      * Asks each other application whether it can use new values: one running instance of each build. Takes no time if there is
      * none.
      *
-     * @param inquiry only called if there may be such an application
+     * @param checkRequest only called if there may be such an application
      * @return completes within {@code timeoutMillis}; never fails
      */
-    CompletionStage<Verdicts> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
+    CompletionStage<CombinedCheckResults> check(Supplier<CheckRequest> checkRequest, boolean isDryRun, long timeoutMillis);
 
     /** As {@link #check}, for a follower: asks the application on this node too, and shows less of the reasons. */
-    CompletionStage<Verdicts> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis);
+    CompletionStage<CombinedCheckResults> checkForFollower(Supplier<CheckRequest> checkRequest, boolean isDryRun,
+            long timeoutMillis);
 
     /** The applications on all members and followers. */
-    Applications applications();
+    RunningApplications applications();
 
     /** By build, what its running instances have announced. */
-    SortedMap<Build, Caveats> caveats();
+    SortedMap<ApplicationBuild, BuildConstraints> buildConstraints();
 
     /** Whether another application, or another version of this one, is known to run. */
     boolean knowsOtherBuilds();

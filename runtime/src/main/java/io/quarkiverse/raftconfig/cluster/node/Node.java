@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.concurrent.CompletionStage;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.Followers;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
+import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
@@ -43,10 +43,10 @@ public interface Node {
     CompletionStage<PublishedState> readLinearizable(long timeoutMillis);
 
     /** Sets the application on this node, which other nodes may ask from now on whether it can use new values. */
-    void runs(Application application);
+    void runs(QueryableApplication application);
 
     /** Announces what writes must know about the application on this node. Called before {@link #runs}, and after changes. */
-    void reportCaveats(Caveats caveats);
+    void reportConstraints(BuildConstraints buildConstraints);
 
     /** Completes when this node has applied {@code revision}; fails as {@link #readLinearizable}. */
     CompletionStage<PublishedState> awaitRevision(long revision, long timeoutMillis);
@@ -80,9 +80,9 @@ public interface Node {
     NodeStatus status();
 
     /** Those of this node only. */
-    Followers followers();
+    ConnectedFollowers followers();
 
-    /** As {@link Followers#await}, for the followers of all members that can be reached. */
+    /** As {@link ConnectedFollowers#await}, for the followers of all members that can be reached. */
     CompletionStage<FeedResponse.Awaited> awaitOnFollowers(long revision, long timeoutMillis);
 
     /** How many writes and changes of the cluster wait for their outcome. */

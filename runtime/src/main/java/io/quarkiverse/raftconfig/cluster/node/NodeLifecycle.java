@@ -8,16 +8,16 @@ import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.Appender;
-import io.quarkiverse.raftconfig.cluster.node.host.Applier;
-import io.quarkiverse.raftconfig.cluster.node.host.Availability;
 import io.quarkiverse.raftconfig.cluster.node.host.ClusterAffiliation;
 import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
-import io.quarkiverse.raftconfig.cluster.node.host.Deadlines;
-import io.quarkiverse.raftconfig.cluster.node.host.DiskWatch;
+import io.quarkiverse.raftconfig.cluster.node.host.DiskStallDetector;
+import io.quarkiverse.raftconfig.cluster.node.host.EntryApplier;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.Inbox;
-import io.quarkiverse.raftconfig.cluster.node.host.Notifier;
+import io.quarkiverse.raftconfig.cluster.node.host.ListenerNotifier;
+import io.quarkiverse.raftconfig.cluster.node.host.LogAppender;
+import io.quarkiverse.raftconfig.cluster.node.host.LoopInbox;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeAvailability;
+import io.quarkiverse.raftconfig.cluster.node.host.RequestDeadlines;
 import io.quarkiverse.raftconfig.cluster.node.host.StateWaits;
 import io.quarkiverse.raftconfig.cluster.node.host.StoreWriter;
 import io.quarkiverse.raftconfig.cluster.node.membership.FoundingHost;
@@ -62,16 +62,16 @@ final class NodeLifecycle {
     private final PeerTransport transport;
     private final RandomGenerator random;
     private final ReplicaId self;
-    private final Availability availability;
+    private final NodeAvailability availability;
     private final CoreHost host;
-    private final Applier applier;
+    private final EntryApplier applier;
     final HostParts parts;
-    final Inbox inbox;
+    final LoopInbox inbox;
     private final NodeSnapshots snapshots;
     private final NodeMembership membership;
     private final FoundingHost founding;
     final NodeRequests requests;
-    private final DiskWatch diskWatch;
+    private final DiskStallDetector stallDetector;
     private final LeaderChangeNotifier leaderChanges;
     private final ReadBarrier readBarrier;
     final StartProgress progress;
@@ -85,7 +85,7 @@ final class NodeLifecycle {
 
     /** @param state has applied the snapshot of {@code recovered}, and nothing more */
     NodeLifecycle(NodeSettings settings, RaftNode.Ports ports, RandomGenerator random, Recovered recovered, ConfigState state,
-            Notifier notifier) {
+            ListenerNotifier notifier) {
         RaftStore store = ports.store();
         this.settings = settings;
         this.loop = ports.loop();
@@ -95,15 +95,15 @@ final class NodeLifecycle {
         this.identity = store.identity();
         this.self = identity.replica();
 
-        this.availability = new Availability(self.node(), transport, this::degraded, this::suspended);
-        Deadlines deadlines = new Deadlines(loop);
+        this.availability = new NodeAvailability(self.node(), transport, this::degraded, this::suspended);
+        RequestDeadlines deadlines = new RequestDeadlines(loop);
         StateWaits waits = new StateWaits(deadlines);
         StoreWriter writer = new StoreWriter(store, executors.store(), loop, ports.times(), this::storeCommitted,
                 availability::storeFailed);
         ClusterAffiliation affiliation = new ClusterAffiliation(identity.clusterId(), store.hasBeenMember(), this::joined);
         this.host = new CoreHost(core(recovered), self, loop, writer, transport, availability, affiliation);
-        Appender appender = new Appender(host, loop, deadlines, settings, state);
-        this.applier = new Applier(state, recovered, appender, waits, notifier);
+        LogAppender appender = new LogAppender(host, loop, deadlines, settings, state);
+        this.applier = new EntryApplier(state, recovered, appender, waits, notifier);
         this.parts = new HostParts(self, settings, loop, ports.times(), store, writer, transport, host, applier, appender,
                 waits, deadlines, availability, affiliation);
 
@@ -111,14 +111,14 @@ final class NodeLifecycle {
         this.membership = new NodeMembership(parts, this::writeStatus);
         this.founding = new FoundingHost(parts, random, this::writeStatus, this::found);
         this.requests = new NodeRequests(parts, membership, this::status);
-        this.inbox = new Inbox(loop, requests::flush);
-        this.diskWatch = new DiskWatch(parts, this::diskChanged);
+        this.inbox = new LoopInbox(loop, requests::flush);
+        this.stallDetector = new DiskStallDetector(parts, this::diskChanged);
         // In a later turn, after the first entry of a new leader is sent: it may have to append many waiting writes.
         this.leaderChanges = new LeaderChangeNotifier(parts, notifier, () -> loop.execute(requests::leaderChanged));
-        this.readBarrier = new ReadBarrier(parts, requests, diskWatch, this::stepped);
+        this.readBarrier = new ReadBarrier(parts, requests, stallDetector, this::stepped);
         this.progress = new StartProgress(host.core().lastLog(), affiliation, readBarrier);
         host.begin(applier, snapshots, this::coreStepped);
-        this.statusPublisher = new StatusPublisher(parts, snapshots, membership, founding, diskWatch, progress, identity);
+        this.statusPublisher = new StatusPublisher(parts, snapshots, membership, founding, stallDetector, progress, identity);
         this.stopDelay = new StopDelay(parts, this::status);
     }
 
@@ -226,7 +226,7 @@ final class NodeLifecycle {
     private void halt(String reason) {
         host.halt();
         founding.halt();
-        diskWatch.end();
+        stallDetector.end();
         requests.failAll(reason);
         membership.halt();
         snapshots.halt(reason);
@@ -241,8 +241,8 @@ final class NodeLifecycle {
         stop = new OrderlyStop(parts, executors, this::leave, timeoutMillis, stopped);
         stop.begin();
         progress.fail(new IllegalStateException("the node was stopped"));
-        requests.endWaits(Availability.STOPPING);
-        snapshots.endWaits(Availability.STOPPING);
+        requests.endWaits(NodeAvailability.STOPPING);
+        snapshots.endWaits(NodeAvailability.STOPPING);
         writeStatus();
     }
 
@@ -254,12 +254,12 @@ final class NodeLifecycle {
     }
 
     private void storeCommitted() {
-        diskWatch.checkDisk();
+        stallDetector.checkDisk();
         host.storeCommitted();
     }
 
     private void coreStepped() {
-        diskWatch.checkDisk();
+        stallDetector.checkDisk();
         stepped();
     }
 
@@ -318,7 +318,7 @@ final class NodeLifecycle {
         snapshots.peersChanged();
         requests.tryAgain();
         membership.peersChanged();
-        requests.members().peersChanged();
+        requests.memberQueries().peersChanged();
         writeStatus();
     }
 

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.Inbox;
+import io.quarkiverse.raftconfig.cluster.node.host.LoopInbox;
 import io.quarkiverse.raftconfig.cluster.node.membership.FoundingHost;
 import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
@@ -28,7 +28,8 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * @param onPeers runs when a peer has connected or gone
  * @param onReason runs when there is another reason why one is not connected
  */
-record PeerEventDispatcher(HostParts parts, Inbox inbox, FoundingHost founding, NodeSnapshots snapshots, NodeRequests requests,
+record PeerEventDispatcher(HostParts parts, LoopInbox inbox, FoundingHost founding, NodeSnapshots snapshots,
+        NodeRequests requests,
         StopDelay stopDelay, Runnable onPeers, Runnable onReason) implements PeerTransport.Listener {
 
     @Override

@@ -16,19 +16,19 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.Applications;
-import io.quarkiverse.raftconfig.cluster.ask.Followers;
-import io.quarkiverse.raftconfig.cluster.ask.OtherMembers;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.MemberMessenger;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
+import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrameCodec;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
-import io.quarkiverse.raftconfig.cluster.node.host.Notifier;
+import io.quarkiverse.raftconfig.cluster.node.host.ListenerNotifier;
 import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
@@ -61,7 +61,7 @@ import io.quarkiverse.raftconfig.raft.Recovered;
 public final class RaftNode implements MemberNode {
     private final NodeEventLoop loop;
     private final ConfigState state;
-    private final Notifier notifier;
+    private final ListenerNotifier notifier;
     private final NodeLifecycle lifecycle;
     private final NodeRequests requests;
     private final WorkTimeMetrics times;
@@ -70,11 +70,11 @@ public final class RaftNode implements MemberNode {
     private final Semaphore reads;
     private final Semaphore checks;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    private final OtherMembers others = this::askAboutFollowers;
-    private final Applications applications;
+    private final MemberMessenger messenger = this::askAboutFollowers;
+    private final RunningApplications applications;
     private final ParticipantHost participant;
     private final DownstreamNodes below;
-    private volatile Followers followers = Followers.NONE;
+    private volatile ConnectedFollowers followers = ConnectedFollowers.NONE;
 
     /**
      * The ports of a node. It closes store, transport and executors when its start fails, and when it is stopped. The caller
@@ -90,15 +90,16 @@ public final class RaftNode implements MemberNode {
         this.times = ports.times();
         Recovered recovered = ports.store().recovered();
         this.state = NodeSnapshots.stateAtStart(ports.store(), recovered);
-        this.notifier = new Notifier(ports.executors().notifier(), ports.store().identity().nodeId());
+        this.notifier = new ListenerNotifier(ports.executors().notifier(), ports.store().identity().nodeId());
         this.lifecycle = new NodeLifecycle(settings, ports, random, recovered, state, notifier);
         refuseForbiddenPeers(settings, lifecycle.status());
         this.requests = lifecycle.requests;
-        this.below = new DownstreamNodes(others, this::followers, () -> status().leader(), loop.limits());
-        this.applications = new Applications(others, this::askForCheck, this::followers, loop, settings.ownerCheckMillis());
+        this.below = new DownstreamNodes(messenger, this::followers, () -> status().leader(), loop.limits());
+        this.applications = new RunningApplications(messenger, this::askForCheck, this::followers, loop,
+                settings.ownerCheckMillis());
         this.participant = new ParticipantHost(status().identity().nodeId().value(), status().identity().storageId().low(),
                 loop);
-        requests.members().answerForFollowers(this::answerAboutFollowers, connected -> {
+        requests.memberQueries().answerForFollowers(this::answerAboutFollowers, connected -> {
             applications.connected(connected);
             below.connected(connected);
         });
@@ -175,7 +176,7 @@ public final class RaftNode implements MemberNode {
 
     @Override
     public CompletionStage<SortedMap<NodeId, List<RejectedValues>>> awaitOnMembers(long revision, long timeoutMillis) {
-        return begin(reads, timeoutMillis, deadline -> requests.members().awaitOnMembers(revision, deadline));
+        return begin(reads, timeoutMillis, deadline -> requests.memberQueries().awaitOnMembers(revision, deadline));
     }
 
     @Override
@@ -195,12 +196,12 @@ public final class RaftNode implements MemberNode {
 
     @Override
     public void answerPeers(Function<PeerRequest.ToApplication, CompletionStage<Bytes>> application) {
-        requests.members().answerWith(application);
+        requests.memberQueries().answerWith(application);
     }
 
     @Override
     public CompletionStage<Bytes> askApplication(NodeId node, PeerRequest.ToApplication question) {
-        return begin(reads, question.timeoutMillis(), deadline -> requests.members().askApplication(node, question));
+        return begin(reads, question.timeoutMillis(), deadline -> requests.memberQueries().askApplication(node, question));
     }
 
     @Override
@@ -244,14 +245,14 @@ public final class RaftNode implements MemberNode {
     }
 
     @Override
-    public Followers followers() {
+    public ConnectedFollowers followers() {
         return followers;
     }
 
     @Override
     public CompletionStage<FeedResponse.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
         return followers.await(revision, timeoutMillis).thenCombine(
-                others.ask(member -> true, new FeedRequest.Await(revision), timeoutMillis),
+                messenger.ask(member -> true, new FeedRequest.Await(revision), timeoutMillis),
                 (awaited, responses) -> responses.stream().filter(FeedResponse.Awaited.class::isInstance)
                         .map(FeedResponse.Awaited.class::cast)
                         .reduce(awaited, FeedResponse.Awaited::and));
@@ -259,11 +260,11 @@ public final class RaftNode implements MemberNode {
 
     private CompletionStage<List<Bytes>> askAboutFollowers(Predicate<NodeId> members, Bytes message, long timeoutMillis) {
         return begin(reads, timeoutMillis,
-                deadline -> requests.members().askAboutFollowers(members, message, deadline));
+                deadline -> requests.memberQueries().askAboutFollowers(members, message, deadline));
     }
 
     private CompletionStage<List<Bytes>> askForCheck(Predicate<NodeId> members, Bytes message, long timeoutMillis) {
-        return begin(checks, timeoutMillis, deadline -> requests.members().askAboutFollowers(members, message, deadline));
+        return begin(checks, timeoutMillis, deadline -> requests.memberQueries().askAboutFollowers(members, message, deadline));
     }
 
     private CompletionStage<Bytes> answerAboutFollowers(NodeId from, Bytes message) {
@@ -293,25 +294,25 @@ public final class RaftNode implements MemberNode {
     }
 
     @Override
-    public Applications applications() {
+    public RunningApplications applications() {
         return applications;
     }
 
     @Override
-    public void runs(Application application) {
+    public void runs(QueryableApplication application) {
         participant.runs(application);
         applications.runs(application);
-        requests.members().catchUpWith(application::catchUpWith);
+        requests.memberQueries().catchUpWith(application::catchUpWith);
     }
 
     @Override
-    public void reportCaveats(Caveats caveats) {
-        applications.reportCaveats(caveats);
+    public void reportConstraints(BuildConstraints buildConstraints) {
+        applications.reportConstraints(buildConstraints);
     }
 
     @Override
-    public SortedMap<Build, Caveats> caveats() {
-        return applications.caveats();
+    public SortedMap<ApplicationBuild, BuildConstraints> buildConstraints() {
+        return applications.buildConstraints();
     }
 
     @Override
@@ -331,17 +332,19 @@ public final class RaftNode implements MemberNode {
     }
 
     @Override
-    public CompletionStage<Verdicts> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
-        return applications.check(inquiry, false, isDryRun, timeoutMillis);
+    public CompletionStage<CombinedCheckResults> check(Supplier<CheckRequest> checkRequest, boolean isDryRun,
+            long timeoutMillis) {
+        return applications.check(checkRequest, false, isDryRun, timeoutMillis);
     }
 
     @Override
-    public CompletionStage<Verdicts> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
-        return applications.check(inquiry, true, isDryRun, timeoutMillis);
+    public CompletionStage<CombinedCheckResults> checkForFollower(Supplier<CheckRequest> checkRequest, boolean isDryRun,
+            long timeoutMillis) {
+        return applications.check(checkRequest, true, isDryRun, timeoutMillis);
     }
 
     /** @param own the followers of this member only */
-    public void serves(Followers own) {
+    public void serves(ConnectedFollowers own) {
         followers = own;
         own.onNewBuilds(applications::announce);
         applications.expectFollowers(caughtUp().thenApply(done -> state().visible().profiles()));

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.node;
 
-import io.quarkiverse.raftconfig.cluster.node.host.DiskWatch;
+import io.quarkiverse.raftconfig.cluster.node.host.DiskStallDetector;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
 import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
  */
 final class ReadBarrier extends NodePart {
     private final NodeRequests requests;
-    private final DiskWatch diskWatch;
+    private final DiskStallDetector stallDetector;
     private final int electionTimeoutMillis;
     private final Runnable onConfirmed;
     private long checkedAtMillis;
@@ -22,10 +22,10 @@ final class ReadBarrier extends NodePart {
     /** Whether something may have been missed since the read in progress began: then it confirms nothing. */
     private boolean late;
 
-    ReadBarrier(HostParts parts, NodeRequests requests, DiskWatch diskWatch, Runnable onConfirmed) {
+    ReadBarrier(HostParts parts, NodeRequests requests, DiskStallDetector stallDetector, Runnable onConfirmed) {
         super(parts);
         this.requests = requests;
-        this.diskWatch = diskWatch;
+        this.stallDetector = stallDetector;
         this.electionTimeoutMillis = parts.settings().raft().electionTimeoutMillis();
         this.onConfirmed = onConfirmed;
     }
@@ -39,7 +39,7 @@ final class ReadBarrier extends NodePart {
         long now = loop.nowMillis();
         // Each heartbeat causes a step: without one for so long, this process stood still.
         boolean stoodStill = now - checkedAtMillis > electionTimeoutMillis && !host.isAlone();
-        boolean keepsUp = host.knowsLeader() && !diskWatch.isSilent();
+        boolean keepsUp = host.knowsLeader() && !stallDetector.isSilent();
         checkedAtMillis = now;
         if (stoodStill || !keepsUp) {
             confirmed = false;

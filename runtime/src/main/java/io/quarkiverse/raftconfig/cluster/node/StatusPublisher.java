@@ -5,7 +5,7 @@ import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.DiskWatch;
+import io.quarkiverse.raftconfig.cluster.node.host.DiskStallDetector;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
 import io.quarkiverse.raftconfig.cluster.node.membership.FoundingHost;
@@ -25,18 +25,18 @@ final class StatusPublisher extends NodePart {
     private final NodeSnapshots snapshots;
     private final NodeMembership membership;
     private final FoundingHost founding;
-    private final DiskWatch diskWatch;
+    private final DiskStallDetector stallDetector;
     private final StartProgress progress;
     private volatile MemberStatus status;
 
     StatusPublisher(HostParts parts, NodeSnapshots snapshots, NodeMembership membership, FoundingHost founding,
-            DiskWatch diskWatch,
+            DiskStallDetector stallDetector,
             StartProgress progress, NodeIdentity identity) {
         super(parts);
         this.snapshots = snapshots;
         this.membership = membership;
         this.founding = founding;
-        this.diskWatch = diskWatch;
+        this.stallDetector = stallDetector;
         this.progress = progress;
         this.status = now(identity);
     }
@@ -73,7 +73,7 @@ final class StatusPublisher extends NodePart {
         } else if (availability.suspended() != null) {
             return availability.suspended();
         }
-        return diskWatch.isSilent() ? Degradation.SILENT_DISK : null;
+        return stallDetector.isSilent() ? Degradation.SILENT_DISK : null;
     }
 
     private String waitingFor(NodeIdentity identity) {

@@ -31,7 +31,7 @@ final class StopDelay extends NodePart {
         this.status = status;
     }
 
-    /** As {@link Cluster#delayStop}. From any thread. */
+    /** As {@link MemberNode#delayStop}. From any thread. */
     CompletionStage<Void> begin(long timeoutMillis) {
         isToStop = true;
         CompletableFuture<Void> over = new CompletableFuture<>();

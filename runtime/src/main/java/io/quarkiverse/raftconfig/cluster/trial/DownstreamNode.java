@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
@@ -27,7 +27,7 @@ final class DownstreamNode {
     /** How many could be asked at first. */
     private long instances;
     /** The builds of which one instance is to be chosen there. */
-    final List<Build> one = new ArrayList<>();
+    final List<ApplicationBuild> one = new ArrayList<>();
     private boolean hasValues;
     private boolean isLost;
 
@@ -48,7 +48,7 @@ final class DownstreamNode {
         isLost = true;
     }
 
-    boolean isAble(Build build) {
+    boolean isAble(ApplicationBuild build) {
         return !isLost && last != null && last.tally().readyBuilds().contains(build);
     }
 

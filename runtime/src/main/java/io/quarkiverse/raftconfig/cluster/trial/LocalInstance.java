@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.trial;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 
 /**
  * The instance on this node.
@@ -9,7 +9,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.Build;
  * @param build of its application
  * @param number random: decides who is among the first
  */
-public record LocalInstance(String node, Build build, long number) {
+public record LocalInstance(String node, ApplicationBuild build, long number) {
     /** Whether it is one of ten in this trial. */
     boolean isOneOfTen(long trial) {
         return Long.remainderUnsigned(((number ^ trial) * 0x9E3779B97F4A7C15L) >>> 16, 10) == 0;

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
@@ -52,7 +52,7 @@ public final class TrialCoordinator {
     private boolean hasCalled;
     private long ready;
     private long objectedAtMillis = Long.MAX_VALUE;
-    private List<Build> builds = List.of();
+    private List<ApplicationBuild> builds = List.of();
     private @Nullable Verdict verdict;
 
     /**
@@ -131,7 +131,7 @@ public final class TrialCoordinator {
     }
 
     /** Those of which an instance can try the values; empty before step {@link Step#ONE}. */
-    public List<Build> builds() {
+    public List<ApplicationBuild> builds() {
         return builds;
     }
 

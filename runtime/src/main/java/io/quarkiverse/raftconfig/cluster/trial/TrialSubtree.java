@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
@@ -35,7 +35,7 @@ final class TrialSubtree {
     private FeedFrame.@Nullable About about;
     private long receivedAtMillis;
     /** Builds of which no instance was left when one was to be chosen. */
-    private List<Build> missing = List.of();
+    private List<ApplicationBuild> missing = List.of();
 
     /** @param declares whether the application on this node declares one of these properties */
     TrialSubtree(long now, LocalInstance self, FeedFrame.Try first, Predicate<List<String>> declares, TimeLimits limits) {
@@ -95,7 +95,7 @@ final class TrialSubtree {
     }
 
     /** One of the nodes below rather than this one: less depends on them. The choice is final. */
-    private boolean choose(long now, Build build, List<Long> links) {
+    private boolean choose(long now, ApplicationBuild build, List<Long> links) {
         for (long link : links) {
             DownstreamNode node = below.get(link);
             if (node != null && node.isAble(build)) {
@@ -147,7 +147,7 @@ final class TrialSubtree {
         for (DownstreamNode node : below.values()) {
             parts.add(node.tally(now, step));
         }
-        for (Build build : missing) {
+        for (ApplicationBuild build : missing) {
             parts.add(TrialTally.of(build,
                     new InstanceResult("", build.application(), Vote.LOST,
                             "has no instance any more that could try the values")));

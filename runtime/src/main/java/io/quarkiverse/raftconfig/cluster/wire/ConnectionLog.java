@@ -23,10 +23,10 @@ final class ConnectionLog {
         this.self = self.value();
     }
 
-    /** @param anew false if it was connected before, over another connection */
-    void connected(PeerConnection connection, boolean anew) {
+    /** @param isNew false if it was connected before, over another connection */
+    void connected(PeerConnection connection, boolean isNew) {
         logged.removeIf(cause -> connection.peer.node().value().equals(cause.peer));
-        if (anew) {
+        if (isNew) {
             RaftConfigLog.LOG.peerConnected(self, connection.peer.toString());
         }
     }

@@ -137,9 +137,9 @@ final class Peer implements PeerDial.Outcome {
         connected(connection, !knownAlready);
     }
 
-    /** @param anew false if this connection only replaces another one */
-    private void connected(PeerConnection connection, boolean anew) {
-        transportContext.log.connected(connection, anew);
+    /** @param isNew false if this connection only replaces another one */
+    private void connected(PeerConnection connection, boolean isNew) {
+        transportContext.log.connected(connection, isNew);
         transportContext.self.keys.shown(id, connection.peerKeys);
         String at = connection.host();
         if (at != null) {
@@ -149,7 +149,7 @@ final class Peer implements PeerDial.Outcome {
         if (own != null && !own.equals(connection.sentCluster)) {
             connection.sendJoined(own);
         }
-        if (anew) {
+        if (isNew) {
             transportContext.listener.connected(connection.peer, connection.peerCluster);
         }
     }

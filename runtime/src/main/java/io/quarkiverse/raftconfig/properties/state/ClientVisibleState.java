@@ -89,8 +89,8 @@ public sealed class ClientVisibleState permits DecryptedState {
     }
 
     /** As {@link #at}, but temporary values have ended: a file with them would make them permanent. */
-    public ConfigTable lastingAt(long revision) {
-        return Plans.lasting(revision, stored.history().at(revision, stored.table.byName()));
+    public ConfigTable permanentAt(long revision) {
+        return Plans.permanent(revision, stored.history().at(revision, stored.table.byName()));
     }
 
     /** As {@link PublishedState#asOf}. */

@@ -174,19 +174,20 @@ public final class Plans {
      * The properties without those that store something else, and as they are after the planned ends: a file with temporary
      * values would make them permanent.
      */
-    static ConfigTable lasting(long revision, TreePMap<String, Property> properties) {
-        TreePMap<String, Property> lasting = InternalNames.persistent(InternalNames.without(revision, properties).properties());
+    static ConfigTable permanent(long revision, TreePMap<String, Property> properties) {
+        TreePMap<String, Property> permanent = InternalNames
+                .persistent(InternalNames.without(revision, properties).properties());
         for (Property stored : stored(properties).toList()) {
             Plan plan = Plan.of(stored);
             PlannedChange end = plan == null ? null : plan.change();
             Property now = end == null ? null : properties.get(end.name());
             if (end != null && end.kind() == Kind.END && (now == null || now.revision() <= end.revision())) {
-                lasting = end.value() == null ? lasting.minus(end.name())
-                        : lasting.plus(end.name(), new Property(end.name(), end.value(), end.revision(), end.revision(), 1,
+                permanent = end.value() == null ? permanent.minus(end.name())
+                        : permanent.plus(end.name(), new Property(end.name(), end.value(), end.revision(), end.revision(), 1,
                                 end.by(), stored.modifiedAt(), end.comment()));
             }
         }
-        return new ConfigTable(revision, lasting);
+        return new ConfigTable(revision, permanent);
     }
 
     /** {@code changes} without internal names, and without those that a planned end among them takes back. */

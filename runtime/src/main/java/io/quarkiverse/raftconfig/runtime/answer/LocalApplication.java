@@ -14,11 +14,11 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.Node;
@@ -34,8 +34,8 @@ import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 
 /**
- * The application on this node, as other nodes ask it (ADR 0091). Thread-safe. {@link #judge} takes these steps, and
- * {@link InquiryChecks} has their code:
+ * The application on this node, as other nodes ask it (ADR 0091). Thread-safe. {@link #evaluate} takes these steps, and
+ * {@link CheckRequestEvaluator} has their code:
  *
  * <pre>
  * wait for the member's revision → types → usage of each name → linearizable read → next start
@@ -43,16 +43,16 @@ import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
  *
  * Shortly before the timeout, it answers with the steps that are done, and the verdict is incomplete.
  */
-public final class LocalApplication implements Application {
+public final class LocalApplication implements QueryableApplication {
     /** A validator may hang. While this many checks are overdue, new ones fail at once. */
     private static final int LATE_MAX = 8;
 
-    private final Build build;
+    private final ApplicationBuild build;
     private final Node node;
     private final SecretEncryption encryption;
     private final LiveParts parts;
-    private final Function<Inquiry, InquiryChecks> checksOf;
-    private final Supplier<Instances> condition;
+    private final Function<CheckRequest, CheckRequestEvaluator> evaluatorOf;
+    private final Supplier<BuildInstances> condition;
     private final Trials trials;
     private final Executor workers;
     private final BiConsumer<Duration, Runnable> timer;
@@ -62,7 +62,7 @@ public final class LocalApplication implements Application {
      * What the application needs to take part in trials.
      *
      * @param usageAnalyzer knows which properties it reads
-     * @param values as {@link Application#tries}
+     * @param values as {@link QueryableApplication#tries}
      * @param monitor null if the application does not get new values
      */
     public record Trials(PropertyUsageAnalyzer usageAnalyzer, Consumer<FeedFrame.@Nullable Try> values,
@@ -70,19 +70,20 @@ public final class LocalApplication implements Application {
     }
 
     /**
-     * @param checksOf may block, and throws while the application starts
+     * @param evaluatorOf may block, and throws while the application starts
      * @param condition may block
      * @param workers may block
      * @param timer runs a task that does not block after a delay
      */
-    public LocalApplication(Build build, Node node, SecretEncryption encryption, LiveParts parts,
-            Function<Inquiry, InquiryChecks> checksOf, Supplier<Instances> condition, Trials trials, Executor workers,
+    public LocalApplication(ApplicationBuild build, Node node, SecretEncryption encryption, LiveParts parts,
+            Function<CheckRequest, CheckRequestEvaluator> evaluatorOf, Supplier<BuildInstances> condition, Trials trials,
+            Executor workers,
             BiConsumer<Duration, Runnable> timer) {
         this.build = build;
         this.node = node;
         this.encryption = encryption;
         this.parts = parts;
-        this.checksOf = checksOf;
+        this.evaluatorOf = evaluatorOf;
         this.condition = condition;
         this.trials = trials;
         this.workers = workers;
@@ -90,25 +91,27 @@ public final class LocalApplication implements Application {
     }
 
     @Override
-    public Build build() {
+    public ApplicationBuild build() {
         return build;
     }
 
     @Override
-    public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+    public CompletionStage<FeedResponse.Checked> evaluate(CheckRequest checkRequest, long timeoutMillis) {
         if (late.get() >= LATE_MAX) {
             return CompletableFuture.failedFuture(new IllegalStateException("earlier checks have not ended"));
         }
-        AtomicReference<@Nullable Verdict> soFar = new AtomicReference<>();
-        CompletableFuture<FeedResponse.Checked> whole = node.awaitRevision(inquiry.revision(), Math.max(1, timeoutMillis / 4))
+        AtomicReference<@Nullable CheckResult> soFar = new AtomicReference<>();
+        CompletableFuture<FeedResponse.Checked> whole = node
+                .awaitRevision(checkRequest.revision(), Math.max(1, timeoutMillis / 4))
                 .handle((state, failure) -> failure == null)
-                .thenComposeAsync(isRecent -> check(checksOf.apply(inquiry), isRecent, soFar::set, timeoutMillis), workers)
+                .thenComposeAsync(isRecent -> check(evaluatorOf.apply(checkRequest), isRecent, soFar::set, timeoutMillis),
+                        workers)
                 .toCompletableFuture();
         CompletableFuture<FeedResponse.Checked> inTime = whole.copy();
         timer.accept(Duration.ofMillis(timeoutMillis - timeoutMillis / 5), () -> {
-            Verdict verdict = soFar.get();
-            if (verdict != null) {
-                inTime.complete(accepted(verdict));
+            CheckResult checkResult = soFar.get();
+            if (checkResult != null) {
+                inTime.complete(accepted(checkResult));
             }
             if (!whole.isDone()) {
                 late.incrementAndGet();
@@ -119,33 +122,35 @@ public final class LocalApplication implements Application {
     }
 
     /** @param isRecent whether this node has the revision of the member */
-    private CompletionStage<FeedResponse.Checked> check(InquiryChecks checks, boolean isRecent, Consumer<Verdict> soFar,
+    private CompletionStage<FeedResponse.Checked> check(CheckRequestEvaluator evaluator, boolean isRecent,
+            Consumer<CheckResult> soFar,
             long timeoutMillis) {
-        if (checks.inquiry().topic() == Inquiry.Topic.SCHEMA) {
+        if (evaluator.checkRequest().topic() == CheckRequest.Topic.SCHEMA) {
             return CompletableFuture.completedFuture(
-                    new FeedResponse.Checked(List.of(), Verdict.NONE, checks.describe()));
-        } else if (checks.inquiry().topic() == Inquiry.Topic.USAGE) {
-            return CompletableFuture.completedFuture(accepted(new Verdict(isRecent, checks.findingsNow(parts.rejections()))));
+                    new FeedResponse.Checked(List.of(), CheckResult.NONE, evaluator.describe()));
+        } else if (evaluator.checkRequest().topic() == CheckRequest.Topic.USAGE) {
+            return CompletableFuture
+                    .completedFuture(accepted(new CheckResult(isRecent, evaluator.resultsNow(parts.rejections()))));
         }
-        List<CodedViolation> problems = checks.problemsOfValues(encryption.decrypted(node.state()));
-        if (!problems.stream().allMatch(checks::isOfPlaceholder)) {
-            return CompletableFuture.completedFuture(rejected(problems, checks));
+        List<CodedViolation> problems = evaluator.problemsOfValues(encryption.decrypted(node.state()));
+        if (!problems.stream().allMatch(evaluator::isOfPlaceholder)) {
+            return CompletableFuture.completedFuture(rejected(problems, evaluator));
         }
-        soFar.accept(Verdict.NONE);
-        Verdict partial = new Verdict(false, checks.findingsAfterWrite());
-        Verdict verdict = new Verdict(isRecent && problems.isEmpty(), partial.findings());
+        soFar.accept(CheckResult.NONE);
+        CheckResult partial = new CheckResult(false, evaluator.resultsAfterWrite());
+        CheckResult checkResult = new CheckResult(isRecent && problems.isEmpty(), partial.propertyResults());
         soFar.accept(partial);
-        if (!checks.mayPreventNextStart()) {
-            return CompletableFuture.completedFuture(accepted(verdict));
+        if (!evaluator.mayPreventNextStart()) {
+            return CompletableFuture.completedFuture(accepted(checkResult));
         }
         return node.readLinearizable(timeoutMillis).thenApplyAsync(read -> {
             DecryptedState state = encryption.decrypted(read);
-            List<CodedViolation> ofStart = checks.problemsOfNextStart(state, problems);
+            List<CodedViolation> ofStart = evaluator.problemsOfNextStart(state, problems);
             if (ofStart.isEmpty()) {
-                return accepted(verdict);
+                return accepted(checkResult);
             }
-            return ofStart.stream().allMatch(checks::isOfPlaceholder) || checks.mayBeRollback(state) ? accepted(partial)
-                    : rejected(ofStart, checks);
+            return ofStart.stream().allMatch(evaluator::isOfPlaceholder) || evaluator.mayBeRollback(state) ? accepted(partial)
+                    : rejected(ofStart, evaluator);
         }, workers).exceptionally(failure -> {
             // The message may contain a value.
             RaftConfigLog.LOG.debugf("The next start was not checked: %s",
@@ -154,17 +159,17 @@ public final class LocalApplication implements Application {
         });
     }
 
-    private static FeedResponse.Checked accepted(Verdict verdict) {
-        return new FeedResponse.Checked(List.of(), verdict, null);
+    private static FeedResponse.Checked accepted(CheckResult checkResult) {
+        return new FeedResponse.Checked(List.of(), checkResult, null);
     }
 
-    private static FeedResponse.Checked rejected(List<CodedViolation> problems, InquiryChecks checks) {
-        return new FeedResponse.Checked(problems.stream().filter(it -> !checks.isOfPlaceholder(it))
+    private static FeedResponse.Checked rejected(List<CodedViolation> problems, CheckRequestEvaluator evaluator) {
+        return new FeedResponse.Checked(problems.stream().filter(it -> !evaluator.isOfPlaceholder(it))
                 .toList());
     }
 
     @Override
-    public CompletionStage<Instances> condition() {
+    public CompletionStage<BuildInstances> condition() {
         // Unlike supplyAsync, this does not throw if the workers have ended.
         return CompletableFuture.completedFuture(condition).thenApplyAsync(Supplier::get, workers);
     }
@@ -188,6 +193,6 @@ public final class LocalApplication implements Application {
     @Override
     public CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
         TrialHealthMonitor monitor = trials.monitor();
-        return monitor == null ? Application.super.sampleHealth(now, phase) : monitor.sampleHealth(now, phase);
+        return monitor == null ? QueryableApplication.super.sampleHealth(now, phase) : monitor.sampleHealth(now, phase);
     }
 }

@@ -51,13 +51,13 @@ public final class TrialHealthMonitor {
                 limits);
     }
 
-    /** See {@link io.quarkiverse.raftconfig.cluster.ask.Application#sampleHealth}. */
+    /** See {@link io.quarkiverse.raftconfig.cluster.ask.QueryableApplication#sampleHealth}. */
     CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
         if (isJudging.getAndSet(true)) {
             return CompletableFuture.completedFuture(hangs(now));
         }
         // The timeout completes a copy, because a future that is complete skips its action.
-        return CompletableFuture.supplyAsync(() -> judge(now, phase), thread)
+        return CompletableFuture.supplyAsync(() -> probe(now, phase), thread)
                 .whenComplete((sample, failure) -> isJudging.set(false))
                 .copy().completeOnTimeout(hangs(now), limits.sampleSeconds(), TimeUnit.SECONDS);
     }
@@ -66,7 +66,7 @@ public final class TrialHealthMonitor {
         return new HealthSample(now, "its checks did not answer within " + limits.sampleSeconds() + " seconds", "", false);
     }
 
-    private HealthSample judge(long now, Phase phase) {
+    private HealthSample probe(long now, Phase phase) {
         List<String> looksAt = new ArrayList<>();
         String problem = null;
         boolean hasSeenWork = false;

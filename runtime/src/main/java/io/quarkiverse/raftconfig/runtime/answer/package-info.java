@@ -1,10 +1,11 @@
 /**
- * How the application on this node answers other nodes. Start reading at {@link LocalApplication#judge}. The side that asks is
+ * How the application on this node answers other nodes. Start reading at {@link LocalApplication#evaluate}. The side that asks
+ * is
  * {@code cluster.ask}, which also shows the way of a question.
  * <ul>
  * <li>{@link LocalApplication} takes an inquiry through its steps, within the timeout;
- * <li>{@link InquiryChecks} has the code of each step;
- * <li>{@link LocalChecks} says which values the application can use, also for the writes of this node;
+ * <li>{@link CheckRequestEvaluator} has the code of each step;
+ * <li>{@link LocalValueChecks} says which values the application can use, also for the writes of this node;
  * <li>{@link TrialHealthMonitor} checks its health during a trial.
  * </ul>
  * Members and followers answer with the same code. No answer has the value of a property.

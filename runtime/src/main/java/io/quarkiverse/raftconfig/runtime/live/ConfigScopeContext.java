@@ -53,7 +53,7 @@ public final class ConfigScopeContext implements InjectableContext {
     private final NonReloadableCreationDetector creationDetector = new NonReloadableCreationDetector();
     private final Map<Contextual<?>, Lock> firstCreations = new ConcurrentHashMap<>();
     /** How many threads run a cycle. Usually none does, and a call does not need {@link #OF_THREAD}. */
-    private final AtomicInteger rounds = new AtomicInteger();
+    private final AtomicInteger cycles = new AtomicInteger();
     /** Never changed after it was published. */
     private volatile Map<Contextual<?>, BeanSlot> slots = Map.of();
     /** The cycle that replaces instances now. */
@@ -71,11 +71,11 @@ public final class ConfigScopeContext implements InjectableContext {
     /**
      * From now on, what a creation reads is recorded.
      *
-     * @param rounds begins a cycle in the background, and completes when it has ended
+     * @param cycles begins a cycle in the background, and completes when it has ended
      */
-    void use(ReloadEnvironment environment, Supplier<CompletableFuture<Void>> rounds) {
+    void use(ReloadEnvironment environment, Supplier<CompletableFuture<Void>> cycles) {
         this.environment = environment;
-        catchUp = rounds;
+        catchUp = cycles;
     }
 
     /** @param identifiers of the beans whose creation lists the names of the configuration */
@@ -241,11 +241,11 @@ public final class ConfigScopeContext implements InjectableContext {
     private Map<Contextual<?>, BeanSlot> run(ReloadCycle cycle) {
         ReloadCycle outer = OF_THREAD.get();
         OF_THREAD.set(cycle);
-        rounds.incrementAndGet();
+        cycles.incrementAndGet();
         try {
             return cycle.run();
         } finally {
-            rounds.decrementAndGet();
+            cycles.decrementAndGet();
             if (outer == null) {
                 OF_THREAD.remove();
             } else {
@@ -255,7 +255,7 @@ public final class ConfigScopeContext implements InjectableContext {
     }
 
     private @Nullable ReloadCycle cycle() {
-        return rounds.get() == 0 ? null : OF_THREAD.get();
+        return cycles.get() == 0 ? null : OF_THREAD.get();
     }
 
     private void publish(ReloadCycle cycle, Map<Contextual<?>, BeanSlot> result) {

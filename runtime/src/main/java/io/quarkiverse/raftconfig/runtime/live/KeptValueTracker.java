@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.source.RecordedInputs;
 import io.quarkiverse.raftconfig.runtime.uses.KeptValues;
 import io.quarkus.arc.ClientProxy;
@@ -99,7 +99,7 @@ final class KeptValueTracker {
         HypotheticalState atStart = environment.held().atStart();
         knownCalls.forEach((place, prefixes) -> environment.readers().addCall(new KeptValues(place,
                 name -> prefixes.stream().anyMatch(prefix -> ParsedName.isBelow(prefix, name))
-                        && environment.schema().declarationsOf(name).stream().anyMatch(Declaration::mapped),
+                        && environment.schema().declarationsOf(name).stream().anyMatch(PropertyDeclaration::mapped),
                 atStart, atStart, true)));
         calls.forEach(call -> context.used(call.bean).ifPresent(used -> add(call, used, true, environment)));
     }

@@ -40,7 +40,7 @@ public record ReloadEnvironment(RaftConfigSource source, Supplier<StateWithTrial
     /** See {@link ConfigScopeContext#heldConfig}. */
     @Nullable
     SmallRyeConfig heldConfig(Member into, @Nullable BeanCreation creation) {
-        if (held.lastsIn(into, creation != null)) {
+        if (held.isKeptBy(into, creation != null)) {
             return held.in(state.get()) instanceof HypotheticalState kept ? values.configWith(held.namesIn(kept), kept) : null;
         }
         Set<String> names = creation == null ? null : heldNames(creation);

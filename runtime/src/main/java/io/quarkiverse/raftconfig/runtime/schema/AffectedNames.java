@@ -23,7 +23,7 @@ final class AffectedNames {
     private final Set<String> removed = new HashSet<>();
     private final Set<String> revealed = new TreeSet<>();
 
-    AffectedNames(List<Change> changes, Dependents dependents) {
+    AffectedNames(List<Change> changes, PropertyDependents dependents) {
         for (Change change : changes) {
             String name = ParsedName.of(change.name()).withoutProfile();
             written.put(name, change.name());
@@ -67,7 +67,7 @@ final class AffectedNames {
     }
 
     /** Whether an injection point may fail though each written value fits its type. */
-    boolean concern(Declaration point) {
+    boolean concern(PropertyDeclaration point) {
         return (point.required() && removed.contains(point.name()))
                 || (point.type().hasSeveral() && below(point.name()).anyMatch(it -> !it.equals(point.name())));
     }

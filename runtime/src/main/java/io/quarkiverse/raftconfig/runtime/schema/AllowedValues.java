@@ -35,29 +35,29 @@ record AllowedValues(ClassLoader application) {
         }
     }
 
-    Allowed of(Declaration declaration) {
+    Allowed of(PropertyDeclaration declaration) {
         String converter = declaration.converter();
         if (isClientTimeout(declaration)) {
             return new Allowed("milliseconds", "a whole number of milliseconds, such as 2000 for 2s");
-        } else if (declaration.has(Trait.FLAG)) {
+        } else if (declaration.has(DeclarationTrait.FLAG)) {
             return new Allowed("flag", "a flag: true, false, a percentage, or JSON in the format of flagd");
-        } else if (declaration.has(Trait.SCHEDULE_WITH_DEFAULT)) {
+        } else if (declaration.has(DeclarationTrait.SCHEDULE_WITH_DEFAULT)) {
             String schedule = String.valueOf(declaration.defaultValue());
             return new Allowed("schedule", "a schedule, by default " + schedule).with("default", schedule);
         } else if (converter == null) {
             return of(declaration.type());
         }
         Allowed custom = new Allowed("custom", "text that " + converter + " converts").with("converter", converter);
-        return declaration.has(Trait.ONE_TEXT) ? custom : of(declaration.type(), custom);
+        return declaration.has(DeclarationTrait.ONE_TEXT) ? custom : of(declaration.type(), custom);
     }
 
     /** REST clients have no other numbers that can be stored. */
-    private static boolean isClientTimeout(Declaration declaration) {
+    private static boolean isClientTimeout(PropertyDeclaration declaration) {
         return declaration.member().startsWith("@RegisterRestClient") && declaration.type().raw().equals("java.lang.Long");
     }
 
     /** All allowed values, if there are only a few; otherwise empty. */
-    List<String> values(Declaration declaration) {
+    List<String> values(PropertyDeclaration declaration) {
         String raw = declaration.type().raw();
         if (declaration.converter() != null) {
             return List.of();

@@ -7,32 +7,33 @@ import java.util.stream.Collectors;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.StorableSettings;
 
-/** The {@link StorableSettings} of a build: its declarations with {@link Trait#SETTING}. Immutable. */
+/** The {@link StorableSettings} of a build: its declarations with {@link DeclarationTrait#SETTING}. Immutable. */
 public final class DeclaredSettings implements StorableSettings {
 
     private final Schema schema;
-    private final Map<String, List<Declaration>> byPlace;
+    private final Map<String, List<PropertyDeclaration>> byPlace;
 
     public DeclaredSettings(Schema schema) {
         this.schema = schema;
-        this.byPlace = schema.declarations().stream().filter(it -> it.has(Trait.SETTING))
-                .collect(Collectors.groupingBy(Declaration::declaredBy));
+        this.byPlace = schema.declarations().stream().filter(it -> it.has(DeclarationTrait.SETTING))
+                .collect(Collectors.groupingBy(PropertyDeclaration::declaredBy));
     }
 
     @Override
     public List<Setting> settingsOf(String name) {
         return byPlace.isEmpty() ? List.of()
-                : schema.declarationsOf(name).stream().filter(it -> it.has(Trait.SETTING)).map(it -> setting(name, it))
+                : schema.declarationsOf(name).stream().filter(it -> it.has(DeclarationTrait.SETTING))
+                        .map(it -> setting(name, it))
                         .toList();
     }
 
     /** Each key of a map is a setting, such as each header in {@code headers.*}. */
-    private Setting setting(String name, Declaration found) {
+    private Setting setting(String name, PropertyDeclaration found) {
         String plain = ParsedName.of(name).withoutProfile();
         String profile = name.substring(0, name.length() - plain.length());
         String key = found.name().endsWith("*") ? plain.substring(found.name().length() - 1) : "";
         Map<Boolean, List<String>> byDefault = byPlace.getOrDefault(found.declaredBy(), List.of()).stream()
-                .collect(Collectors.partitioningBy(it -> it.has(Trait.DEFAULT),
+                .collect(Collectors.partitioningBy(it -> it.has(DeclarationTrait.DEFAULT),
                         Collectors.mapping(it -> profile + it.name().replace("*", key), Collectors.toList())));
         return new Setting(byDefault.getOrDefault(false, List.of()), byDefault.getOrDefault(true, List.of()));
     }

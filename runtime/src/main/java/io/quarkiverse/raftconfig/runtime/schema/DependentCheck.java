@@ -10,7 +10,8 @@ import io.quarkiverse.raftconfig.reason.ContextArguments;
 import io.smallrye.config.ConfigValue;
 
 /** A declared property that gets its value from a written name must have a valid one. */
-record DependentCheck(String dependent, AffectedNames affected, References.Inputs inputs, Schema schema, DeclaredValues values,
+record DependentCheck(String dependent, AffectedNames affected, PropertyReferences.Inputs inputs, Schema schema,
+        DeclaredValueValidator values,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override

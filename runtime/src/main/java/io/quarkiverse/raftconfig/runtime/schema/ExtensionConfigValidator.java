@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * Repeats the validation that another extension does at its start, besides building its mappings. An implementation calls the
- * code of that extension, so that {@link NextStart} gets the real result. Beans of this type are found at the first write.
+ * code of that extension, so that {@link NextStartSimulator} gets the real result. Beans of this type are found at the first
+ * write.
  */
 public interface ExtensionConfigValidator {
 

@@ -114,7 +114,8 @@ public final class HypotheticalConfig {
             asked.accept(name);
             return config.getConfigValue(name);
         });
-        return CheckedTypes.in(builderSettings.applyTo(values.builder(application, validator), config), application);
+        return SideEffectFreeConverters.in(builderSettings.applyTo(values.builder(application, validator), config),
+                application);
     }
 
     /** As the other one, for a configuration without constraints. */
@@ -185,7 +186,8 @@ public final class HypotheticalConfig {
 
     /** The names without a value to which the expression of {@code name} refers, in the state that is shown. */
     List<String> missingReferences(String name) {
-        return Expressions.withoutExpansion(() -> References.in(Objects.toString(value(name).getValue(), ""), this::value)
-                .stream().filter(it -> value(it).getValue() == null).sorted().toList());
+        return Expressions
+                .withoutExpansion(() -> PropertyReferences.in(Objects.toString(value(name).getValue(), ""), this::value)
+                        .stream().filter(it -> value(it).getValue() == null).sorted().toList());
     }
 }

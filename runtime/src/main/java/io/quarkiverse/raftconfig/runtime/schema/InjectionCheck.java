@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.smallrye.config.inject.ConfigProducerUtil;
 
 /** SmallRye Config must be able to inject a {@code @ConfigProperty}: for a list or map, with all its keys and elements. */
-record InjectionCheck(Declaration point, AffectedNames affected, HypotheticalConfig config) implements StartupCheck {
+record InjectionCheck(PropertyDeclaration point, AffectedNames affected, HypotheticalConfig config) implements StartupCheck {
 
     @Override
     public boolean combinesValues() {

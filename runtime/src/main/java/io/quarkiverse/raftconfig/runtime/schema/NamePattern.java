@@ -31,12 +31,13 @@ public final class NamePattern {
         BEFORE_INDEX
     }
 
-    static NamePattern of(Declaration declaration) {
+    static NamePattern of(PropertyDeclaration declaration) {
         String name = declaration.name();
-        if (!declaration.has(Trait.ANY_KEY)) {
+        if (!declaration.has(DeclarationTrait.ANY_KEY)) {
             return new NamePattern(name, !declaration.mapped() && name.endsWith("*") ? Key.ANY_TEXT : Key.SEGMENT);
         }
-        boolean ofLists = name.endsWith("]") || (declaration.type().hasSeveral() && !declaration.has(Trait.ONE_TEXT));
+        boolean ofLists = name.endsWith("]")
+                || (declaration.type().hasSeveral() && !declaration.has(DeclarationTrait.ONE_TEXT));
         return new NamePattern(name, ofLists ? Key.BEFORE_INDEX : Key.ANY_TEXT);
     }
 

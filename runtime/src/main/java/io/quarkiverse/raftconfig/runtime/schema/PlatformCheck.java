@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 
 /** SmallRye Config must be able to build a mapping of Quarkus or of an extension, and the rules of that extension must hold. */
-record PlatformCheck(ConfigClass mapping, AffectedNames affected, Dependents dependents,
+record PlatformCheck(ConfigClass mapping, AffectedNames affected, PropertyDependents dependents,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override

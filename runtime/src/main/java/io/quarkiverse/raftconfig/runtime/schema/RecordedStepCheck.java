@@ -8,7 +8,7 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.smallrye.config.SmallRyeConfig;
 
 /** A step of an extension's start must not fail. */
-record RecordedStepCheck(Dependents.RecordedStep recorded, AffectedNames affected,
+record RecordedStepCheck(PropertyDependents.RecordedStep recorded, AffectedNames affected,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
@@ -47,8 +47,8 @@ public final class Schema {
     private final String fingerprint;
     private final List<MappingRoot> roots;
     private final List<MappingRoot> mappings;
-    private final List<Declaration> declarations;
-    private final Map<String, List<Declaration>> byName = new HashMap<>();
+    private final List<PropertyDeclaration> declarations;
+    private final Map<String, List<PropertyDeclaration>> byName = new HashMap<>();
     private final List<Wild> wild = new ArrayList<>();
     private final boolean declaresMaps;
     private final boolean declaresSecrets;
@@ -58,28 +58,29 @@ public final class Schema {
     private final List<String> libraries;
     /** Those below {@code quarkus} that are the application's own, and not of an extension. */
     private final Set<String> ownPrefixes;
-    private final @Nullable Declaration flagCheck;
+    private final @Nullable PropertyDeclaration flagCheck;
 
-    private record Wild(NamePattern pattern, Declaration declaration) {
+    private record Wild(NamePattern pattern, PropertyDeclaration declaration) {
     }
 
-    Schema(String text, List<MappingRoot> roots, List<Declaration> all) {
-        List<Declaration> declarations = all.stream().filter(it -> !it.has(Trait.LIBRARY) && !it.has(Trait.FLAG_CHECK))
+    Schema(String text, List<MappingRoot> roots, List<PropertyDeclaration> all) {
+        List<PropertyDeclaration> declarations = all.stream()
+                .filter(it -> !it.has(DeclarationTrait.LIBRARY) && !it.has(DeclarationTrait.FLAG_CHECK))
                 .toList();
-        this.flagCheck = all.stream().filter(it -> it.has(Trait.FLAG_CHECK)).findFirst().orElse(null);
-        this.libraries = all.stream().filter(it -> it.has(Trait.LIBRARY)).map(Declaration::name).toList();
-        this.opensSettings = all.stream().anyMatch(Declaration::isBelowOpenedPrefix);
-        this.ownPrefixes = all.stream().filter(it -> it.has(Trait.INJECTED) && it.name().startsWith("quarkus."))
+        this.flagCheck = all.stream().filter(it -> it.has(DeclarationTrait.FLAG_CHECK)).findFirst().orElse(null);
+        this.libraries = all.stream().filter(it -> it.has(DeclarationTrait.LIBRARY)).map(PropertyDeclaration::name).toList();
+        this.opensSettings = all.stream().anyMatch(PropertyDeclaration::isBelowOpenedPrefix);
+        this.ownPrefixes = all.stream().filter(it -> it.has(DeclarationTrait.INJECTED) && it.name().startsWith("quarkus."))
                 .map(it -> extensionOf(it.name())).collect(Collectors.toSet());
         this.fingerprint = RequestFingerprint.sha256(text.getBytes(StandardCharsets.UTF_8));
         this.roots = List.copyOf(roots);
         this.mappings = roots.stream().filter(it -> !it.isClass()).toList();
         this.declarations = List.copyOf(declarations);
         this.declaresMaps = declarations.stream().anyMatch(Schema::isMap);
-        this.declaresSecrets = declarations.stream().anyMatch(it -> it.has(Trait.SECRET));
+        this.declaresSecrets = declarations.stream().anyMatch(it -> it.has(DeclarationTrait.SECRET));
         boolean hasSettings = false;
-        for (Declaration declaration : declarations) {
-            hasSettings |= declaration.has(Trait.SETTING);
+        for (PropertyDeclaration declaration : declarations) {
+            hasSettings |= declaration.has(DeclarationTrait.SETTING);
             if (NamePattern.isWild(declaration.name())) {
                 wild.add(new Wild(NamePattern.of(declaration), declaration));
             } else {
@@ -105,12 +106,12 @@ public final class Schema {
     }
 
     /** Sorted by name. */
-    public List<Declaration> declarations() {
+    public List<PropertyDeclaration> declarations() {
         return declarations;
     }
 
     /** Empty without the extension for OpenFeature. */
-    Optional<Declaration> flagCheck() {
+    Optional<PropertyDeclaration> flagCheck() {
         return Optional.ofNullable(flagCheck);
     }
 
@@ -125,42 +126,44 @@ public final class Schema {
     }
 
     /** @param name with or without a profile in front; or as it is declared, with wildcards */
-    public List<Declaration> declarationsOf(String name) {
+    public List<PropertyDeclaration> declarationsOf(String name) {
         String plain = ParsedName.of(name).withoutProfile();
-        List<Declaration> found = new ArrayList<>(byName.getOrDefault(plain, List.of()));
+        List<PropertyDeclaration> found = new ArrayList<>(byName.getOrDefault(plain, List.of()));
         ParsedName parsed = ParsedName.of(plain);
         for (Wild it : wild) {
             if (it.pattern.matches(parsed) || it.declaration.name().equals(plain)) {
                 found.add(it.declaration);
             }
         }
-        if (opensSettings && found.stream().anyMatch(it -> it.has(Trait.SETTING) || it.has(Trait.OTHER_NAME))) {
+        if (opensSettings
+                && found.stream().anyMatch(it -> it.has(DeclarationTrait.SETTING) || it.has(DeclarationTrait.OTHER_NAME))) {
             // A setting that is live stays so.
-            found.removeIf(Declaration::isBelowOpenedPrefix);
+            found.removeIf(PropertyDeclaration::isBelowOpenedPrefix);
         }
         return found;
     }
 
     /** Whether {@code name} is a run-time setting below an opened prefix. */
     public boolean isOpened(String name) {
-        return phaseOf(name) == Trait.OPENED;
+        return phaseOf(name) == DeclarationTrait.OPENED;
     }
 
     /** Whether {@code name} is below an opened prefix, but the build has fixed it. */
     public boolean isFixed(String name) {
-        return phaseOf(name) == Trait.FIXED;
+        return phaseOf(name) == DeclarationTrait.FIXED;
     }
 
     /** The declaration with the longest literal part decides: the star of a map also matches other settings. */
-    private @Nullable Trait phaseOf(String name) {
+    private @Nullable DeclarationTrait phaseOf(String name) {
         return !opensSettings ? null
-                : declarationsOf(name).stream().filter(Declaration::isBelowOpenedPrefix)
-                        .max(Comparator.<Declaration> comparingInt(it -> it.name().replace(".*", "").length())
-                                .thenComparing(it -> it.has(Trait.FIXED)))
-                        .map(it -> it.has(Trait.FIXED) ? Trait.FIXED : Trait.OPENED).orElse(null);
+                : declarationsOf(name).stream().filter(PropertyDeclaration::isBelowOpenedPrefix)
+                        .max(Comparator.<PropertyDeclaration> comparingInt(it -> it.name().replace(".*", "").length())
+                                .thenComparing(it -> it.has(DeclarationTrait.FIXED)))
+                        .map(it -> it.has(DeclarationTrait.FIXED) ? DeclarationTrait.FIXED : DeclarationTrait.OPENED)
+                        .orElse(null);
     }
 
-    /** Whether the build has {@link Trait#SETTING}s, because of the setting {@code live}. */
+    /** Whether the build has {@link DeclarationTrait#SETTING}s, because of the setting {@code live}. */
     public boolean declaresSettings() {
         return declaresSettings;
     }
@@ -249,20 +252,21 @@ public final class Schema {
             }
         }
         boolean known = around.isEmpty() || mappings.stream().anyMatch(it -> it.prefix().isEmpty())
-                || declarationsOf(name).stream().anyMatch(Declaration::mapped);
+                || declarationsOf(name).stream().anyMatch(PropertyDeclaration::mapped);
         return known ? List.of() : List.copyOf(around);
     }
 
     /** False if the application declares {@code name} as a property of its own, and not as an element of a list or map. */
     public boolean mayBeElement(String name) {
-        List<Declaration> declared = declarationsOf(name);
+        List<PropertyDeclaration> declared = declarationsOf(name);
         return declared.isEmpty() || declared.stream().anyMatch(it -> NamePattern.isWild(it.name()));
     }
 
     /** By name, a place that injects it, and of which the build does not know how long it lives. */
     public Map<String, String> placesOfUnknownLifetime() {
-        return declarations.stream().filter(it -> it.has(Trait.LIFETIME_UNKNOWN) && it.has(Trait.INJECTED))
-                .collect(Collectors.toMap(Declaration::name, Declaration::declaredBy, (first, other) -> first));
+        return declarations.stream()
+                .filter(it -> it.has(DeclarationTrait.LIFETIME_UNKNOWN) && it.has(DeclarationTrait.INJECTED))
+                .collect(Collectors.toMap(PropertyDeclaration::name, PropertyDeclaration::declaredBy, (first, other) -> first));
     }
 
     /** Whether {@code name} is declared as a map anywhere. */
@@ -277,31 +281,31 @@ public final class Schema {
 
     /** Whether all places that declare {@code name} declare a single value, not a list or map. */
     public boolean isSingle(String name) {
-        List<Declaration> found = declarationsOf(name);
-        return !found.isEmpty() && found.stream().allMatch(it -> it.has(Trait.ONE_TEXT) || !it.type().hasSeveral());
+        List<PropertyDeclaration> found = declarationsOf(name);
+        return !found.isEmpty() && found.stream().allMatch(it -> it.has(DeclarationTrait.ONE_TEXT) || !it.type().hasSeveral());
     }
 
     /** Whether all places that declare {@code name} declare a number, a duration, a size or a boolean. */
     public boolean isNumberOrSwitch(String name) {
-        List<Declaration> found = declarationsOf(name);
+        List<PropertyDeclaration> found = declarationsOf(name);
         return !found.isEmpty() && found.stream().allMatch(it -> NUMBERS_AND_SWITCHES.contains(it.type().toString()));
     }
 
     /** A name with another profile may belong to an application that lacks these declarations, and keeps a secret there. */
     private boolean isDeclaredNotSecret(String name, @Nullable String application) {
         String profile = ParsedName.of(name).profile();
-        List<Declaration> found = profile == null || profile.equals(application) ? declarationsOf(name) : List.of();
-        return !found.isEmpty() && found.stream().allMatch(it -> it.has(Trait.FLAG));
+        List<PropertyDeclaration> found = profile == null || profile.equals(application) ? declarationsOf(name) : List.of();
+        return !found.isEmpty() && found.stream().allMatch(it -> it.has(DeclarationTrait.FLAG));
     }
 
     /** Whether the application evaluates {@code name} as a feature flag. */
     public boolean isFlag(String name) {
-        return FeatureFlags.isName(name) && declarationsOf(name).stream().anyMatch(it -> it.has(Trait.FLAG));
+        return FeatureFlags.isName(name) && declarationsOf(name).stream().anyMatch(it -> it.has(DeclarationTrait.FLAG));
     }
 
     /** Whether a mapping declares {@code name} as a {@code Secret}. */
     public boolean isSecret(String name) {
-        return declaresSecrets && declarationsOf(name).stream().anyMatch(it -> it.has(Trait.SECRET));
+        return declaresSecrets && declarationsOf(name).stream().anyMatch(it -> it.has(DeclarationTrait.SECRET));
     }
 
     /**
@@ -319,24 +323,24 @@ public final class Schema {
 
     /** Whether lists for people leave out {@code name}, because they have another name of the same setting. */
     public boolean isOtherName(String name) {
-        List<Declaration> found = declaresSettings ? declarationsOf(name) : List.of();
-        return !found.isEmpty() && found.stream().allMatch(it -> it.has(Trait.OTHER_NAME));
+        List<PropertyDeclaration> found = declaresSettings ? declarationsOf(name) : List.of();
+        return !found.isEmpty() && found.stream().allMatch(it -> it.has(DeclarationTrait.OTHER_NAME));
     }
 
-    private static boolean isMap(Declaration declaration) {
-        return declaration.type().is(Map.class) && !declaration.has(Trait.ONE_TEXT);
+    private static boolean isMap(PropertyDeclaration declaration) {
+        return declaration.type().is(Map.class) && !declaration.has(DeclarationTrait.ONE_TEXT);
     }
 
     /**
      * When the application sees a new value of it, by its declarations alone. {@code uses.PropertyUsageAnalyzer} knows more.
      */
-    public Effect effect(String name) {
-        List<Declaration> found = declarationsOf(name);
+    public ChangeEffect effect(String name) {
+        List<PropertyDeclaration> found = declarationsOf(name);
         if (found.isEmpty()) {
             // Most properties of the platform are not in the schema. It reads them once, but log levels are applied at once.
-            return LogLevelNames.isSetBy(name) ? Effect.LIVE
-                    : isOfPlatform(ParsedName.of(name).withoutProfile()) ? Effect.RESTART : Effect.UNUSED;
+            return LogLevelNames.isSetBy(name) ? ChangeEffect.LIVE
+                    : isOfPlatform(ParsedName.of(name).withoutProfile()) ? ChangeEffect.RESTART : ChangeEffect.UNUSED;
         }
-        return found.stream().anyMatch(Declaration::live) ? Effect.LIVE : Effect.RESTART;
+        return found.stream().anyMatch(PropertyDeclaration::live) ? ChangeEffect.LIVE : ChangeEffect.RESTART;
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 
 /**
  * The text format of the schema in the application: a line for each mapping, class and declaration, sorted, with fields
@@ -25,7 +25,7 @@ public final class SchemaText {
     private SchemaText() {
     }
 
-    public static String write(Collection<MappingRoot> roots, Collection<Declaration> declarations) {
+    public static String write(Collection<MappingRoot> roots, Collection<PropertyDeclaration> declarations) {
         Stream<String> lines = Stream.concat(roots.stream().map(SchemaText::line),
                 declarations.stream().map(SchemaText::line));
         return Stream.concat(Stream.of(TITLE), lines.sorted().distinct()).collect(Collectors.joining("\n", "", "\n"));
@@ -37,7 +37,7 @@ public final class SchemaText {
         return line(fields);
     }
 
-    private static String line(Declaration it) {
+    private static String line(PropertyDeclaration it) {
         String converter = it.converter();
         String defaultValue = it.defaultValue();
         List<String> fields = new ArrayList<>(List.of(PROPERTY, it.name(), it.type().toString(),
@@ -45,7 +45,7 @@ public final class SchemaText {
                 it.mapped() ? "mapped" : "injected", converter == null ? "" : converter,
                 // An empty default counts as none (MP Config).
                 defaultValue == null ? "" : defaultValue, it.required() ? "to start" : "",
-                it.traits().stream().sorted().map(Trait::name).collect(Collectors.joining(" "))));
+                it.traits().stream().sorted().map(DeclarationTrait::name).collect(Collectors.joining(" "))));
         fields.addAll(it.constraints());
         return line(fields);
     }
@@ -62,7 +62,7 @@ public final class SchemaText {
                     + "the application");
         }
         List<MappingRoot> roots = new ArrayList<>();
-        List<Declaration> declarations = new ArrayList<>();
+        List<PropertyDeclaration> declarations = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
             List<String> fields = Stream.of(line.split("\t", -1)).map(String::translateEscapes).toList();
             if (fields.get(0).equals(MAPPING) || fields.get(0).equals(CLASS)) {
@@ -75,14 +75,15 @@ public final class SchemaText {
         return new Schema(text, roots, declarations);
     }
 
-    private static Declaration declaration(List<String> fields) {
+    private static PropertyDeclaration declaration(List<String> fields) {
         String converter = fields.get(8);
         String defaultValue = fields.get(9);
-        return new Declaration(fields.get(1), ValueType.parse(fields.get(2)), fields.get(3).equals("optional"),
-                fields.get(4).equals(Effect.LIVE.toString()), fields.get(5), fields.get(6), fields.get(7).equals("mapped"),
+        return new PropertyDeclaration(fields.get(1), ValueType.parse(fields.get(2)), fields.get(3).equals("optional"),
+                fields.get(4).equals(ChangeEffect.LIVE.toString()), fields.get(5), fields.get(6),
+                fields.get(7).equals("mapped"),
                 converter.isEmpty() ? null : converter, fields.subList(PROPERTY_FIELDS, fields.size()),
                 defaultValue.isEmpty() ? null : defaultValue, !fields.get(10).isEmpty(),
-                Stream.of(fields.get(11).split(" ", -1)).filter(it -> !it.isEmpty()).map(Trait::valueOf)
+                Stream.of(fields.get(11).split(" ", -1)).filter(it -> !it.isEmpty()).map(DeclarationTrait::valueOf)
                         .collect(Collectors.toSet()));
     }
 

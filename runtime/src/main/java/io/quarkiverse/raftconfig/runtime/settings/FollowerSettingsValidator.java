@@ -29,12 +29,12 @@ record FollowerSettingsValidator(RaftConfigSettings settings, PeerTls tls, List<
                     + "node would be a cluster of its own");
         }
         if (settings.follow().isPresent()) {
-            checkFollower(Settings.follow(settings));
+            checkFollower(ValidatedSettings.follow(settings));
         } else if (settings.followToken().isPresent() && !isBlank) {
             problem("follow-token", "is set without " + key("follow") + ". Set the addresses of the nodes to follow there, or "
                     + "remove the token: a member needs " + key("peer.secret"));
         }
-        if (settings.follow().isEmpty() && Settings.isBestEffort(settings)
+        if (settings.follow().isEmpty() && ValidatedSettings.isBestEffort(settings)
                 && (settings.members().isPresent() || settings.join().isPresent()
                         || settings.discovery().service().isPresent())) {
             problem("startup.mode",

@@ -86,7 +86,7 @@ public final class SettingsReader {
      * @param context reads all config sources except those that other factories create
      * @throws ConfigurationException if a setting can't be used; it names each, and what is allowed
      */
-    public static Settings read(ConfigSourceContext context, LaunchMode launchMode) {
+    public static ValidatedSettings read(ConfigSourceContext context, LaunchMode launchMode) {
         Set<String> listed = listed(context);
         return new SettingsReader(context, launchMode).checked(
                 mapped(context, RaftConfigSettings.class, "quarkus.raft-config", withElements(context, listed, names())),
@@ -178,7 +178,8 @@ public final class SettingsReader {
         return value == null ? null : value.getValue();
     }
 
-    private Settings checked(RaftConfigSettings settings, Map<String, String> seen, ConfiguredSettingNames configured) {
+    private ValidatedSettings checked(RaftConfigSettings settings, Map<String, String> seen,
+            ConfiguredSettingNames configured) {
         @Nullable
         NodeId nodeId = nodeId(settings);
         StatefulSetPods pods = pods(settings);
@@ -190,11 +191,11 @@ public final class SettingsReader {
         }
         checkApplication(settings);
         checkJoining(settings);
-        if (!Settings.isOnItsOwn(launchMode, settings)) {
+        if (!ValidatedSettings.isOnItsOwn(launchMode, settings)) {
             new FollowerSettingsValidator(settings, tls, context.getProfiles(), this::problem)
                     .check(!launchMode.isDevOrTest() && isBlank("follow"));
         }
-        if (Settings.followsInDevMode(launchMode, settings) && settings.follow().isEmpty()) {
+        if (ValidatedSettings.followsInDevMode(launchMode, settings) && settings.follow().isEmpty()) {
             problem("follow-in-dev-mode", "is true, but " + key("follow") + " has no value in dev mode. Set the address of the "
                     + "store there, or remove this setting");
         }
@@ -209,7 +210,8 @@ public final class SettingsReader {
             throw new ConfigurationException("The settings of quarkus.raft-config can't be used:\n  - "
                     + String.join("\n  - ", problems.values()), new TreeSet<>(problems.keySet()));
         }
-        return new Settings(launchMode, nodeId, members, pods, tls, dataDir(settings), readiness(settings, tls), settings, seen,
+        return new ValidatedSettings(launchMode, nodeId, members, pods, tls, dataDir(settings), readiness(settings, tls),
+                settings, seen,
                 configured, TimeLimits.ofThisProcess());
     }
 
@@ -244,7 +246,7 @@ public final class SettingsReader {
     private @Nullable StatefulSetPods pods(RaftConfigSettings settings) {
         String service = settings.discovery().service().orElse(null);
         String self = settings.nodeId().or(() -> Optional.ofNullable(System.getenv("HOSTNAME"))).orElse("");
-        if (service == null && !launchMode.isDevOrTest() && !Settings.isFollower(launchMode, settings)
+        if (service == null && !launchMode.isDevOrTest() && !ValidatedSettings.isFollower(launchMode, settings)
                 && isBlank("discovery.service")) {
             problem("discovery.service",
                     "is empty, or refers to an environment variable that is not set. Set it, because without it "
@@ -310,7 +312,7 @@ public final class SettingsReader {
         if (settings.dataDir().isPresent()) {
             return settings.dataDir().get();
         }
-        if (Settings.isFollower(launchMode, settings)) {
+        if (ValidatedSettings.isFollower(launchMode, settings)) {
             return null;
         }
         return switch (launchMode) {

@@ -1,6 +1,6 @@
 /**
  * The settings of the extension. {@link RaftConfigSettings} declares and documents them, {@link SettingsReader} reads and
- * checks them before any bean exists, and {@link Settings} gives each part of the node its share.
+ * checks them before any bean exists, and {@link ValidatedSettings} gives each part of the node its share.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.runtime.settings;

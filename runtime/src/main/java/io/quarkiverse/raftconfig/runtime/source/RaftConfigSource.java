@@ -137,9 +137,9 @@ public final class RaftConfigSource implements ConfigSource {
         return !Objects.equals(value, stored) && runsKeepingCode() ? stored : value;
     }
 
-    /** @param lastingCode whether the code on the calling thread keeps its values until a restart. It may be slow */
-    public void hideTrialsFrom(BooleanSupplier lastingCode) {
-        isKeepingCode = lastingCode;
+    /** @param keepingCode whether the code on the calling thread keeps its values until a restart. It may be slow */
+    public void hideTrialsFrom(BooleanSupplier keepingCode) {
+        isKeepingCode = keepingCode;
     }
 
     /** Whether this thread must get no tried values. Only call it if there are any. */

@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Description;
+import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.SysPropConfigSource;
@@ -38,7 +38,7 @@ public record DeployedValues(UsageReporter usageReporter) {
 
     private Stream<String> declared() {
         return Stream.concat(Stream.of(LOG_LEVEL),
-                usageReporter.schema().declarations().stream().map(Declaration::name).filter(it -> !it.contains("*")));
+                usageReporter.schema().declarations().stream().map(PropertyDeclaration::name).filter(it -> !it.contains("*")));
     }
 
     /** Log levels can be changed, though the schema does not have them. */
@@ -71,13 +71,13 @@ public record DeployedValues(UsageReporter usageReporter) {
     }
 
     /** The values as if nothing were stored. Of the environment, it shows only that a declared name is set there. */
-    public List<Description.Deployed> forOtherNodes() {
+    public List<SchemaDescription.Deployed> forOtherNodes() {
         Set<String> declared = declared().collect(Collectors.toSet());
-        List<Description.Deployed> all = new ArrayList<>();
+        List<SchemaDescription.Deployed> all = new ArrayList<>();
         names("").distinct().sorted().forEach(name -> {
             OverrideResolver.Value value = orDefault(name, usageReporter.overrideResolver().deployedValue(name));
             if (value != null && (declared.contains(name) || !isOfEnvironment(value))) {
-                all.add(new Description.Deployed(name, isHidden(name, value, false) ? null : value.text(),
+                all.add(new SchemaDescription.Deployed(name, isHidden(name, value, false) ? null : value.text(),
                         withoutDirectory(String.valueOf(value.winner().source())), value.winner().ordinal()));
             }
         });

@@ -15,11 +15,11 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ApplicationState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Dependents;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
 
 /**
  * The values for all that the setting {@code live} has made live. With {@code live=safe}, a name is held if a
@@ -27,28 +27,29 @@ import io.quarkiverse.raftconfig.runtime.schema.Trait;
  * keeps its value: then all of these get that value too. Thread-safe.
  */
 public final class HeldValues {
-    private final Dependents dependents;
+    private final PropertyDependents dependents;
     private final PropertyReaderFinder readers;
     private final HypotheticalConfig config;
     /** The members, as {@code class#member}, that keep an injected value until a restart. */
-    private final Set<String> lasting;
+    private final Set<String> keeping;
     /** Those of {@code @Dependent} classes that may belong to a non-reloadable bean, or to a live one. */
-    private final Set<String> sometimesLasting;
+    private final Set<String> sometimesKeeping;
     private volatile @Nullable View last;
 
-    private record View(StateWithTrial newest, int copies, ApplicationState held) {
+    private record View(StateWithTrial newest, int keptCount, ApplicationState held) {
     }
 
-    public HeldValues(Schema schema, Dependents dependents, PropertyReaderFinder readers, HypotheticalConfig config) {
+    public HeldValues(Schema schema, PropertyDependents dependents, PropertyReaderFinder readers, HypotheticalConfig config) {
         this.dependents = dependents;
         this.readers = readers;
         this.config = config;
-        this.lasting = members(schema, it -> !it.live() && !it.has(Trait.LIFETIME_UNKNOWN));
-        this.sometimesLasting = members(schema, it -> it.has(Trait.ALSO_KEPT) || it.has(Trait.LIFETIME_UNKNOWN));
+        this.keeping = members(schema, it -> !it.live() && !it.has(DeclarationTrait.LIFETIME_UNKNOWN));
+        this.sometimesKeeping = members(schema,
+                it -> it.has(DeclarationTrait.ALSO_KEPT) || it.has(DeclarationTrait.LIFETIME_UNKNOWN));
     }
 
-    private static Set<String> members(Schema schema, Predicate<Declaration> which) {
-        return schema.declarations().stream().filter(it -> it.has(Trait.INJECTED) && which.test(it))
+    private static Set<String> members(Schema schema, Predicate<PropertyDeclaration> which) {
+        return schema.declarations().stream().filter(it -> it.has(DeclarationTrait.INJECTED) && which.test(it))
                 .map(it -> it.declaredBy().split("\\(", -1)[0]).collect(Collectors.toSet());
     }
 
@@ -62,10 +63,10 @@ public final class HeldValues {
         if (!readers.holdsNames()) {
             return newest;
         }
-        int copies = readers.countKeptValues();
+        int keptCount = readers.countKeptValues();
         View view = last;
-        if (view == null || view.newest != newest || view.copies != copies) {
-            view = new View(newest, copies, withHeldNames(newest));
+        if (view == null || view.newest != newest || view.keptCount != keptCount) {
+            view = new View(newest, keptCount, withHeldNames(newest));
             last = view;
         }
         return view.held;
@@ -97,10 +98,10 @@ public final class HeldValues {
      *
      * @param isOfLiveBean whether the value is injected while a live bean is created
      */
-    public boolean lastsIn(Member member, boolean isOfLiveBean) {
+    public boolean isKeptBy(Member member, boolean isOfLiveBean) {
         String place = member.getDeclaringClass().getName() + "#"
                 + (member instanceof Constructor ? "<init>" : member.getName());
-        return lasting.contains(place) || (!isOfLiveBean && sometimesLasting.contains(place));
+        return keeping.contains(place) || (!isOfLiveBean && sometimesKeeping.contains(place));
     }
 
     /** The names that the configuration would list in {@code held}. It has cached those of the newest state. */

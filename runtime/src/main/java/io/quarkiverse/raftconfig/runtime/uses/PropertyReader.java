@@ -2,8 +2,8 @@ package io.quarkiverse.raftconfig.runtime.uses;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 
 /**
  * A place in the application that uses a name, classified by what it does with a new value.
@@ -30,7 +30,7 @@ sealed interface PropertyReader {
      * @param name that it has read: the one in question, or one whose value depends on it
      * @param declaration null if it has read the name from the configuration
      */
-    record Keeping(String place, String name, @Nullable Declaration declaration) implements PropertyReader {
+    record Keeping(String place, String name, @Nullable PropertyDeclaration declaration) implements PropertyReader {
     }
 
     /**
@@ -46,16 +46,16 @@ sealed interface PropertyReader {
     }
 
     /** When this reader gets a new value. */
-    default Effect effect(boolean isHeld) {
+    default ChangeEffect effect(boolean isHeld) {
         if (this == Anonymous.ASKING) {
-            return Effect.LIVE;
+            return ChangeEffect.LIVE;
         } else if (this == Anonymous.MADE_LIVE) {
-            return isHeld ? Effect.RESTART : Effect.LIVE;
+            return isHeld ? ChangeEffect.RESTART : ChangeEffect.LIVE;
         } else if (this instanceof Keeping || this == Anonymous.UNCERTAIN) {
-            return Effect.RESTART;
+            return ChangeEffect.RESTART;
         } else if (this instanceof MayKeep || this instanceof Early) {
             // A kept value does not count as a use: the reader from which it came does. An early reader never gets a stored value.
-            return Effect.UNUSED;
+            return ChangeEffect.UNUSED;
         }
         throw new AssertionError("unhandled reader: " + this);
     }

@@ -15,14 +15,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Dependents;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyReader.Early;
@@ -39,7 +39,7 @@ import io.quarkiverse.raftconfig.runtime.uses.PropertyReader.MayKeep;
 public final class PropertyReaderFinder {
     private final Schema schema;
     private final ConfigReadTracker tracker;
-    private final Dependents dependents;
+    private final PropertyDependents dependents;
     private final LiveParts parts;
     private final HypotheticalState stateAtStart;
     private final Set<String> earlyClasses;
@@ -57,7 +57,7 @@ public final class PropertyReaderFinder {
      * @param earlyClasses the classes of the beans that were created before the node started
      * @param holdsNames whether a reader that keeps its value holds the name: {@code live=safe}
      */
-    public PropertyReaderFinder(Schema schema, ConfigReadTracker tracker, Dependents dependents, LiveParts parts,
+    public PropertyReaderFinder(Schema schema, ConfigReadTracker tracker, PropertyDependents dependents, LiveParts parts,
             HypotheticalState stateAtStart,
             Set<String> earlyClasses, boolean holdsNames) {
         this.schema = schema;
@@ -95,13 +95,13 @@ public final class PropertyReaderFinder {
         if (LogLevelNames.isSetBy(name)) {
             return List.of(ASKING);
         }
-        List<Declaration> declared = schema.declarationsOf(name);
-        List<Declaration> inCode = declared.stream().filter(it -> !it.isExpression()).toList();
+        List<PropertyDeclaration> declared = schema.declarationsOf(name);
+        List<PropertyDeclaration> inCode = declared.stream().filter(it -> !it.isExpression()).toList();
         // Such places read the configuration at each use, so only the reads show what happens to the value.
-        boolean isOnlyLookedUp = inCode.stream().allMatch(it -> it.has(Trait.LOOKED_UP));
+        boolean isOnlyLookedUp = inCode.stream().allMatch(it -> it.has(DeclarationTrait.LOOKED_UP));
 
         List<PropertyReader> found = new ArrayList<>();
-        for (Declaration place : declared) {
+        for (PropertyDeclaration place : declared) {
             classify(place, name).forEach(it -> found.add(isOnlyLookedUp && it.keepsValue() ? UNCERTAIN : it));
         }
         if (isReadOften(name)) {
@@ -113,12 +113,12 @@ public final class PropertyReaderFinder {
     }
 
     /** What one declared place is. A class that both a live bean and another one inject is two readers. */
-    Stream<PropertyReader> classify(Declaration place, String name) {
+    Stream<PropertyReader> classify(PropertyDeclaration place, String name) {
         PropertyReader keeping = new Keeping(place.declaredBy(), name, place);
         if (place.live()) {
             PropertyReader live = place.isMadeLive() || place.isExpression() ? MADE_LIVE : ASKING;
-            return place.has(Trait.ALSO_KEPT) ? Stream.of(live, keeping) : Stream.of(live);
-        } else if (place.has(Trait.LIFETIME_UNKNOWN)) {
+            return place.has(DeclarationTrait.ALSO_KEPT) ? Stream.of(live, keeping) : Stream.of(live);
+        } else if (place.has(DeclarationTrait.LIFETIME_UNKNOWN)) {
             // The filter of a REST client, for instance, is created again with each client.
             String whole = Schema.withoutWildcards(place.name());
             return Stream.of(liveReaderOf(whole)
@@ -126,16 +126,18 @@ public final class PropertyReaderFinder {
         } else if (isEarly(place)) {
             return Stream.of(new Early(place.declaredBy()));
         }
-        boolean keeps = !place.isExpression() && (place.mapped() || place.has(Trait.INJECTED) || !isReadOften(place.name()));
+        boolean keeps = !place.isExpression()
+                && (place.mapped() || place.has(DeclarationTrait.INJECTED) || !isReadOften(place.name()));
         return Stream.of(keeps ? keeping : UNCERTAIN);
     }
 
     /** The readers of a name that nothing injects, and that is not read often. */
-    private List<PropertyReader> classifyReads(String name, List<Declaration> declared, List<Declaration> inCode) {
+    private List<PropertyReader> classifyReads(String name, List<PropertyDeclaration> declared,
+            List<PropertyDeclaration> inCode) {
         boolean isOfQuarkus = schema.isOfPlatform(name);
         if (!isOfQuarkus && !tracker.names().contains(name)) {
             return List.of();
-        } else if (schema.effect(name) != Effect.LIVE && !parts.rereads(name)) {
+        } else if (schema.effect(name) != ChangeEffect.LIVE && !parts.rereads(name)) {
             return keepingReadersOf(name, inCode);
         }
         // A live bean may have read a declared name, or one of Quarkus, only for another bean that was created on the way.
@@ -148,14 +150,14 @@ public final class PropertyReaderFinder {
     }
 
     /** The places that have read {@code name} once, as far as they are known. */
-    private List<PropertyReader> keepingReadersOf(String name, List<Declaration> inCode) {
-        List<String> known = Stream.concat(inCode.stream().map(Declaration::declaredBy),
+    private List<PropertyReader> keepingReadersOf(String name, List<PropertyDeclaration> inCode) {
+        List<String> known = Stream.concat(inCode.stream().map(PropertyDeclaration::declaredBy),
                 dependents.extensionsReading(name).stream()).toList();
         return (known.isEmpty() ? List.of("a read of " + PropertyName.printable(name)) : known).stream()
                 .<PropertyReader> map(place -> new Keeping(place, name, null)).toList();
     }
 
-    private List<PropertyReader> withKeptValues(String name, List<Declaration> inCode, List<PropertyReader> others) {
+    private List<PropertyReader> withKeptValues(String name, List<PropertyDeclaration> inCode, List<PropertyReader> others) {
         List<PropertyReader> found = new ArrayList<>(others);
         KeptValues read = keptByRead.get(name);
         // If another reader keeps the value, the read was probably made for that one.
@@ -167,20 +169,21 @@ public final class PropertyReaderFinder {
     }
 
     /** Whether a recorded read of {@code name} has left an old value behind, while other code gets new ones. */
-    private boolean isReadACopy(String name, List<Declaration> inCode) {
-        if (inCode.stream().anyMatch(it -> it.has(Trait.SETTING)) || isReadByExtension(name)) {
+    private boolean isReadACopy(String name, List<PropertyDeclaration> inCode) {
+        if (inCode.stream().anyMatch(it -> it.has(DeclarationTrait.SETTING)) || isReadByExtension(name)) {
             // Quarkus itself reads its settings and the schedules of jobs during the start.
             return false;
-        } else if (inCode.stream().anyMatch(it -> it.has(Trait.LIFETIME_UNKNOWN))) {
+        } else if (inCode.stream().anyMatch(it -> it.has(DeclarationTrait.LIFETIME_UNKNOWN))) {
             return getsNewValues(name);
         }
         // Quarkus reads the expression in an annotation at each call, as for the header of a REST client.
         return inCode.isEmpty() ? getsNewValues(name) || isReadOften(name)
-                : inCode.stream().anyMatch(it -> it.live() && (it.mapped() || it.has(Trait.INJECTED) || it.isMadeLive()));
+                : inCode.stream()
+                        .anyMatch(it -> it.live() && (it.mapped() || it.has(DeclarationTrait.INJECTED) || it.isMadeLive()));
     }
 
     private boolean getsNewValues(String name) {
-        return schema.declarationsOf(name).stream().anyMatch(Declaration::isMadeLive) || parts.rereads(name);
+        return schema.declarationsOf(name).stream().anyMatch(PropertyDeclaration::isMadeLive) || parts.rereads(name);
     }
 
     /** Whether the application reads {@code name} so often that it probably does so at each use. */
@@ -191,14 +194,15 @@ public final class PropertyReaderFinder {
             return false;
         }
         // An injection point is read once for each bean that has it, and there may be many.
-        return count >= ConfigReadTracker.MANY || schema.declarationsOf(name).stream().noneMatch(it -> it.has(Trait.INJECTED));
+        return count >= ConfigReadTracker.MANY
+                || schema.declarationsOf(name).stream().noneMatch(it -> it.has(DeclarationTrait.INJECTED));
     }
 
     private boolean isReadByExtension(String name) {
         return !dependents.extensionsReading(name).isEmpty();
     }
 
-    private boolean isEarly(Declaration place) {
+    private boolean isEarly(PropertyDeclaration place) {
         // Other methods with injected parameters are called later, such as producers and observers.
         return !place.live() && !place.mapped() && earlyClasses.contains(place.declaredIn())
                 && (!place.member().endsWith(")") || place.member().startsWith("<init>("));
@@ -206,9 +210,9 @@ public final class PropertyReaderFinder {
 
     /** Quarkus also reads a live setting by names that can't be stored. Those reads don't hold the setting. */
     private boolean isOtherNameOfLiveSetting(String dependent, String name) {
-        return schema.declarationsOf(dependent).stream().allMatch(Declaration::isBelowOpenedPrefix)
+        return schema.declarationsOf(dependent).stream().allMatch(PropertyDeclaration::isBelowOpenedPrefix)
                 && dependents.inputs(dependent).referenced().isEmpty()
-                && schema.declarationsOf(name).stream().anyMatch(it -> it.live() && it.has(Trait.SETTING));
+                && schema.declarationsOf(name).stream().anyMatch(it -> it.live() && it.has(DeclarationTrait.SETTING));
     }
 
     HypotheticalState stateAtStart() {
@@ -245,7 +249,7 @@ public final class PropertyReaderFinder {
         if (!holdsNames || keptValues().allMatch(KeptValues::isOfStart)) {
             return held;
         }
-        Stream.concat(schema.declarations().stream().map(Declaration::name), keptByRead.keySet().stream()).distinct()
+        Stream.concat(schema.declarations().stream().map(PropertyDeclaration::name), keptByRead.keySet().stream()).distinct()
                 .forEach(name -> {
                     List<PropertyReader> found = of(name);
                     for (PropertyReader reader : found) {

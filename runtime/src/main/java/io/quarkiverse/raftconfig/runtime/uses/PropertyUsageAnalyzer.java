@@ -11,15 +11,15 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.NameSimilarity;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Dependents;
-import io.quarkiverse.raftconfig.runtime.schema.References;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 
 /**
@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 public final class PropertyUsageAnalyzer {
     private final Schema schema;
     private final ConfigReadTracker tracker;
-    private final Dependents dependents;
+    private final PropertyDependents dependents;
     private final PropertyReaderFinder readers;
     private final NameRules names;
     private final List<String> profiles;
@@ -39,7 +39,8 @@ public final class PropertyUsageAnalyzer {
     private volatile List<String> readAtStart = List.of();
 
     /** @param profiles that are active */
-    public PropertyUsageAnalyzer(Schema schema, ConfigReadTracker tracker, Dependents dependents, PropertyReaderFinder readers,
+    public PropertyUsageAnalyzer(Schema schema, ConfigReadTracker tracker, PropertyDependents dependents,
+            PropertyReaderFinder readers,
             NameRules names,
             List<String> profiles) {
         this.schema = schema;
@@ -75,18 +76,18 @@ public final class PropertyUsageAnalyzer {
      * readers. May
      * block.
      */
-    public Effect effect(String name) {
+    public ChangeEffect effect(String name) {
         dependents.refresh();
         List<PropertyReader> found = readersOf(name);
         // Code that asks for new values still gets them, but the change is complete only after a restart.
-        return isHeld(found) ? Effect.RESTART : orRestartIfUnknown(earliest(found, false));
+        return isHeld(found) ? ChangeEffect.RESTART : orRestartIfUnknown(earliest(found, false));
     }
 
     /** When {@code place} sees a new value. For a held name that is a restart, even if the place asks for it. May block. */
-    Effect effect(Declaration place) {
+    ChangeEffect effect(PropertyDeclaration place) {
         dependents.refresh();
         boolean isHeld = readers.holdsNames() && isHeld(readersOf(place.name()));
-        return isHeld && place.live() ? Effect.RESTART : earliest(readers.classify(place, place.name()).toList(), isHeld);
+        return isHeld && place.live() ? ChangeEffect.RESTART : earliest(readers.classify(place, place.name()).toList(), isHeld);
     }
 
     private List<PropertyReader> readersOf(String name) {
@@ -101,30 +102,30 @@ public final class PropertyUsageAnalyzer {
         return readers.holdsNames() && found.stream().anyMatch(PropertyReader::keepsValueEverywhere);
     }
 
-    private static Effect earliest(List<PropertyReader> found, boolean isHeld) {
-        return found.stream().map(it -> it.effect(isHeld)).min(Comparator.naturalOrder()).orElse(Effect.UNUSED);
+    private static ChangeEffect earliest(List<PropertyReader> found, boolean isHeld) {
+        return found.stream().map(it -> it.effect(isHeld)).min(Comparator.naturalOrder()).orElse(ChangeEffect.UNUSED);
     }
 
     /** When the first reader on any instance of this build sees a new value. */
-    private Effect earliestOnAnyInstance(String name) {
+    private ChangeEffect earliestOnAnyInstance(String name) {
         List<PropertyReader> found = readersOf(name);
         return earliest(found, isHeldEverywhere(found));
     }
 
     /** If the application has read more names than are recorded, it may have read any name. */
-    private Effect orRestartIfUnknown(Effect effect) {
-        return effect == Effect.UNUSED && tracker.haveOverflowed() ? Effect.RESTART : effect;
+    private ChangeEffect orRestartIfUnknown(ChangeEffect effect) {
+        return effect == ChangeEffect.UNUSED && tracker.haveOverflowed() ? ChangeEffect.RESTART : effect;
     }
 
     /** Whether the application may use {@code name}. Never blocks, so it may miss the very latest reads. */
     public boolean mayUse(String name) {
-        return orRestartIfUnknown(earliestOnAnyInstance(name)) != Effect.UNUSED || !ignoredBy(name).isEmpty();
+        return orRestartIfUnknown(earliestOnAnyInstance(name)) != ChangeEffect.UNUSED || !ignoredBy(name).isEmpty();
     }
 
     /** Whether {@code name} only counts as used because the application has read more names than are recorded. May block. */
     public boolean isUseUnknown(String name) {
         dependents.refresh();
-        return tracker.haveOverflowed() && earliestOnAnyInstance(name) == Effect.UNUSED;
+        return tracker.haveOverflowed() && earliestOnAnyInstance(name) == ChangeEffect.UNUSED;
     }
 
     /** The places that never get a stored value of {@code name}, because they are created before the node starts. */
@@ -142,21 +143,21 @@ public final class PropertyUsageAnalyzer {
     public boolean needsRestart(String name) {
         dependents.refresh();
         // The application that owns the name may use it at once.
-        return earliestOnAnyInstance(name) != Effect.LIVE && isReadOnlyAtStart(name)
+        return earliestOnAnyInstance(name) != ChangeEffect.LIVE && isReadOnlyAtStart(name)
                 && !(isOfInactiveProfile(name) && names.isTriedForApplication(name));
     }
 
     /** Only for a name without a live reader. A read alone does not show this, because the code may read the name again. */
     private boolean isReadOnlyAtStart(String name) {
-        List<Declaration> places = schema.declarationsOf(name);
-        return places.isEmpty() ? schema.effect(name) != Effect.UNUSED
-                : !places.stream().allMatch(it -> it.has(Trait.LOOKED_UP));
+        List<PropertyDeclaration> places = schema.declarationsOf(name);
+        return places.isEmpty() ? schema.effect(name) != ChangeEffect.UNUSED
+                : !places.stream().allMatch(it -> it.has(DeclarationTrait.LOOKED_UP));
     }
 
     /** A name to which a restricted property refers needs the same trial, approval or right. */
     private void restrictInputs(String property, Set<String> inputs) {
-        boolean isLive = earliest(readers.directlyOf(property), isHeldEverywhere(readers.of(property))) == Effect.LIVE;
-        References.restrict(names, property, inputs, isLive || !isReadOnlyAtStart(property));
+        boolean isLive = earliest(readers.directlyOf(property), isHeldEverywhere(readers.of(property))) == ChangeEffect.LIVE;
+        PropertyReferences.restrict(names, property, inputs, isLive || !isReadOnlyAtStart(property));
     }
 
     /** As {@link NameRules#canBeStored}. */
@@ -179,7 +180,7 @@ public final class PropertyUsageAnalyzer {
         String plain = parsed.withoutProfile();
         String nearest = !ignoredBy(name).isEmpty() ? null
                 : NameSimilarity.nearest(plain,
-                        Stream.concat(schema.declarations().stream().map(Declaration::name), readAtStart.stream()),
+                        Stream.concat(schema.declarations().stream().map(PropertyDeclaration::name), readAtStart.stream()),
                         names::canBeStored);
         return nearest == null ? null : name.substring(0, name.length() - plain.length()) + nearest;
     }

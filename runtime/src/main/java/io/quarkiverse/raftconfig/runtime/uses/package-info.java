@@ -5,7 +5,7 @@
  * list:
  * <ul>
  * <li>{@link PropertyUsageAnalyzer} has the {@code effect} of a write, and {@code ignoredBy};
- * <li>{@link StaleValueFinder} has {@code keptBy} and the pending restarts;
+ * <li>{@link OutdatedValueFinder} has {@code keptBy} and the pending restarts;
  * <li>{@link HeldValues} has the values that {@code live=safe} holds;
  * <li>{@link UsageReporter} puts their answers together, for a response or for another node.
  * </ul>

@@ -99,7 +99,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
 
     @Override
     public ConfigWatch watch(String prefix, ReadOptions options) {
-        return watch(WatchStart.withSnapshot(prefix, options));
+        return watch(WatchParameters.withSnapshot(prefix, options));
     }
 
     @Override
@@ -109,7 +109,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
 
     @Override
     public ConfigWatch watch(String prefix, long from, String clusterId, ReadOptions options) {
-        return watch(WatchStart.after(from, prefix, options).in(clusterId));
+        return watch(WatchParameters.after(from, prefix, options).in(clusterId));
     }
 
     @Override
@@ -117,10 +117,10 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
         return client.clusterId();
     }
 
-    private ConfigWatch watch(WatchStart start) {
-        Watch watch = client.open(start.withClearText());
+    private ConfigWatch watch(WatchParameters parameters) {
+        WatchCursor watch = client.open(parameters.withClearText());
         try {
-            await(client -> Uni.createFrom().completionStage(watch::begin), start.options().timeout(), NoLeader::new);
+            await(client -> Uni.createFrom().completionStage(watch::begin), parameters.options().timeout(), NoLeader::new);
             return new BlockingWatch(watch, thread);
         } catch (RuntimeException e) {
             watch.close();

@@ -11,13 +11,13 @@ import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 
 /** {@link ConfigWatch} on this node. */
 final class BlockingWatch implements ConfigWatch {
-    private final Watch watch;
+    private final WatchCursor watch;
     private final CallingThread thread;
     /** Has a permit if there may be a new event. */
     private final Semaphore more = new Semaphore(0);
 
-    /** @param watch has completed {@link Watch#begin} */
-    BlockingWatch(Watch watch, CallingThread thread) {
+    /** @param watch has completed {@link WatchCursor#begin} */
+    BlockingWatch(WatchCursor watch, CallingThread thread) {
         this.watch = watch;
         this.thread = thread;
         watch.whenMore(() -> {

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
-import io.quarkiverse.raftconfig.cluster.node.call.NodeCalls;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
@@ -42,10 +42,10 @@ import io.smallrye.mutiny.subscription.BackPressureStrategy;
  * {@code Uni} does nothing until it is subscribed to, and completes on {@link CallingThread#answers} of the subscriber.
  */
 public final class ConfigClient {
-    private final NodeCalls calls;
+    private final RetryingNodeClient nodeClient;
     private final WriteValidator validator;
     private final Writer writer;
-    private final Watches watches;
+    private final WatchRegistry watches;
     private final LiveApplication application;
     private final Supplier<Executor> answers;
 
@@ -73,17 +73,17 @@ public final class ConfigClient {
     public ConfigClient(Node node, WriteValidator validator, CallingThread thread, int watchesMax,
             LiveApplication application) {
         this.application = application;
-        this.calls = new NodeCalls(node, thread);
+        this.nodeClient = new RetryingNodeClient(node, thread);
         this.validator = validator;
-        this.writer = new Writer(calls, validator);
-        this.watches = new Watches(watchesMax);
+        this.writer = new Writer(nodeClient, validator);
+        this.watches = new WatchRegistry(watchesMax);
         this.answers = thread::answers;
         node.addListener(watches);
     }
 
     private ConfigClient(ConfigClient client, Executor answers) {
         this.application = client.application;
-        this.calls = client.calls;
+        this.nodeClient = client.nodeClient;
         this.validator = client.validator;
         this.writer = client.writer;
         this.watches = client.watches;
@@ -95,12 +95,12 @@ public final class ConfigClient {
         return new ConfigClient(this, executor);
     }
 
-    NodeCalls calls() {
-        return calls;
+    RetryingNodeClient nodeClient() {
+        return nodeClient;
     }
 
     public TimeLimits limits() {
-        return calls.node().limits();
+        return nodeClient.node().limits();
     }
 
     public WriteValidator validator() {
@@ -123,7 +123,7 @@ public final class ConfigClient {
      */
     public Uni<Optional<List<RejectedValues>>> awaitApplication(long revision, Duration timeout) {
         return uni(
-                () -> calls.node().awaitRevision(revision, timeout.toMillis())
+                () -> nodeClient.node().awaitRevision(revision, timeout.toMillis())
                         .thenCompose(state -> application.catchUpWith(revision))
                         .thenApply(Optional::of).exceptionally(failure -> Optional.empty()).toCompletableFuture()
                         .completeOnTimeout(Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS));
@@ -138,7 +138,7 @@ public final class ConfigClient {
     Uni<String> by(WriteOptions options) {
         String named = options.by();
         return named != null ? Uni.createFrom().item(named) : Uni.createFrom().deferred(() -> {
-            CompletableFuture<String> caller = calls.thread().caller().toCompletableFuture();
+            CompletableFuture<String> caller = nodeClient.thread().caller().toCompletableFuture();
             Uni<String> known = Uni.createFrom().completionStage(caller);
             // The write begins on the thread of its caller.
             return caller.isDone() ? known : known.emitOn(answers.get());
@@ -147,34 +147,34 @@ public final class ConfigClient {
 
     /** The state that the node has applied. Never blocks. */
     public ClientVisibleState state() {
-        return calls.node().state().visible();
+        return nodeClient.node().state().visible();
     }
 
     /** The state, as fresh as {@code options} require. */
     public Uni<ClientVisibleState> read(ReadOptions options) {
-        return uni(() -> calls.reading(options)).map(PublishedState::visible);
+        return uni(() -> nodeClient.reading(options)).map(PublishedState::visible);
     }
 
     /** {@link #state} with secrets in clear text, for the application only. */
     DecryptedState decryptedState() {
-        return validator.encryption().decrypted(calls.node().state());
+        return validator.encryption().decrypted(nodeClient.node().state());
     }
 
     /** As {@link #read}, with secrets in clear text. */
     Uni<DecryptedState> readDecrypted(ReadOptions options) {
-        return uni(() -> calls.reading(options)).map(validator.encryption()::decrypted);
+        return uni(() -> nodeClient.reading(options)).map(validator.encryption()::decrypted);
     }
 
     /** The whole state, as fresh as {@code options} require, with secrets as they are stored. */
     public Uni<Backup> backup(ReadOptions options) {
-        Node node = calls.node();
-        return uni(() -> calls.reading(options)).map(
+        Node node = nodeClient.node();
+        return uni(() -> nodeClient.reading(options)).map(
                 state -> Backup.of(state, clusterId(), node.status().identity().nodeId().value(), node.wallClockMillis()));
     }
 
     /** As {@link StoredSecrets#encrypt}. */
     public Uni<StoredSecrets.Done> encryptStoredSecrets(String by, boolean acceptsUnreadable, Duration timeout) {
-        return uni(() -> new StoredSecrets(calls, validator, acceptsUnreadable).encrypt(by, timeout));
+        return uni(() -> new StoredSecrets(nodeClient, validator, acceptsUnreadable).encrypt(by, timeout));
     }
 
     /** As {@link TokenWriter#create}. */
@@ -182,32 +182,32 @@ public final class ConfigClient {
             String by,
             @Nullable String comment,
             Duration timeout) {
-        return uni(() -> new TokenWriter(calls).create(application, profiles, readsSharedSecrets, by, comment, timeout));
+        return uni(() -> new TokenWriter(nodeClient).create(application, profiles, readsSharedSecrets, by, comment, timeout));
     }
 
     /** As {@link TokenWriter#withdraw}. */
     public Uni<Long> withdrawToken(String application, String id, String by, Duration timeout) {
-        return uni(() -> new TokenWriter(calls).withdraw(application, id, by, timeout));
+        return uni(() -> new TokenWriter(nodeClient).withdraw(application, id, by, timeout));
     }
 
-    /** As {@link NodeCalls#scope}. */
+    /** As {@link RetryingNodeClient#scope}. */
     public @Nullable TokenScope scope() {
-        return calls.scope();
+        return nodeClient.scope();
     }
 
     /** The cluster of this node; empty until it belongs to one. On a follower it changes if the cluster is replaced. */
     public String clusterId() {
-        return Objects.toString(calls.node().status().identity().clusterId(), "");
+        return Objects.toString(nodeClient.node().status().identity().clusterId(), "");
     }
 
     /**
-     * Opens a watch. The caller must call {@link Watch#begin}, and close it at the end.
+     * Opens a watch. The caller must call {@link WatchCursor#begin}, and close it at the end.
      *
      * @throws LimitExceeded if too many watches are open
      * @throws NoLeader if the node is stopping
      */
-    public Watch open(WatchStart start) {
-        return watches.open(this, start);
+    public WatchCursor open(WatchParameters parameters) {
+        return watches.open(this, parameters);
     }
 
     public int openWatches() {
@@ -215,8 +215,9 @@ public final class ConfigClient {
     }
 
     /** Opens a watch for each subscriber. */
-    public Multi<WatchEvent> watch(WatchStart start) {
-        return Multi.createFrom().emitter(subscriber -> new WatchSubscription(subscriber, answers.get(), open(start)).begin(),
+    public Multi<WatchEvent> watch(WatchParameters parameters) {
+        return Multi.createFrom().emitter(
+                subscriber -> new WatchSubscription(subscriber, answers.get(), open(parameters)).begin(),
                 BackPressureStrategy.ERROR);
     }
 

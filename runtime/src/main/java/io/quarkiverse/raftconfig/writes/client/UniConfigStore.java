@@ -171,7 +171,7 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
 
     @Override
     public Multi<WatchEvent> watch(String prefix, ReadOptions options) {
-        return client.watch(WatchStart.withSnapshot(prefix, options).withClearText());
+        return client.watch(WatchParameters.withSnapshot(prefix, options).withClearText());
     }
 
     @Override
@@ -181,7 +181,7 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
 
     @Override
     public Multi<WatchEvent> watch(String prefix, long from, String clusterId, ReadOptions options) {
-        return client.watch(WatchStart.after(from, prefix, options).in(clusterId).withClearText());
+        return client.watch(WatchParameters.after(from, prefix, options).in(clusterId).withClearText());
     }
 
     @Override

@@ -16,10 +16,10 @@ import io.smallrye.mutiny.subscription.MultiEmitter;
 final class WatchSubscription {
     private final MultiEmitter<? super WatchEvent> subscriber;
     private final Executor executor;
-    private final Watch watch;
+    private final WatchCursor watch;
     private final CoalescingTask delivery;
 
-    WatchSubscription(MultiEmitter<? super WatchEvent> subscriber, Executor executor, Watch watch) {
+    WatchSubscription(MultiEmitter<? super WatchEvent> subscriber, Executor executor, WatchCursor watch) {
         this.subscriber = subscriber;
         this.executor = executor;
         this.watch = watch;

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.SessionCommand;
@@ -114,7 +114,7 @@ final class Checks {
     }
 
     /** A member asks an application about new values. */
-    void askApplication(Member member, Build build) {
+    void askApplication(Member member, ApplicationBuild build) {
         member.check(build, response -> {
             if (response instanceof FeedResponse.Checked) {
                 tree.count("checks");
@@ -123,13 +123,13 @@ final class Checks {
         });
     }
 
-    static FeedResponse answerOf(Build build) {
+    static FeedResponse answerOf(ApplicationBuild build) {
         return new FeedResponse.Checked(List.of(ReasonCode.UNSPECIFIED.of(build.schema()).at(build.application())));
     }
 
     /** After {@link #healed}: the members know all applications, and each answers, unless the one asked is just moving. */
     void allApplicationsAnswer() {
-        for (Build build : Tree.BUILDS) {
+        for (ApplicationBuild build : Tree.BUILDS) {
             long before = tree.counts.getOrDefault("checks", 0L);
             for (int i = 0; i < 5 && tree.counts.getOrDefault("checks", 0L) == before; i++) {
                 tree.members.stream().filter(it -> it.feedProtocol.census().builds().contains(build)).findFirst()

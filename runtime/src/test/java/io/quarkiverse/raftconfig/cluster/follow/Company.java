@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
@@ -76,8 +76,8 @@ final class Company {
         return String.valueOf(SCOPES.indexOf(scope)).repeat(64);
     }
 
-    static Build buildOf(TokenScope scope) {
-        return new Build(scope.application(), "1", List.of(scope.application(), "prod"));
+    static ApplicationBuild buildOf(TokenScope scope) {
+        return new ApplicationBuild(scope.application(), "1", List.of(scope.application(), "prod"));
     }
 
     /** Of those that serve, {@code f0} has an earlier version, and {@code f1} lacks the second key. */

@@ -20,19 +20,19 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Description;
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
-import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
-import io.quarkiverse.raftconfig.cluster.ask.model.StuckPlace;
-import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
+import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
+import io.quarkiverse.raftconfig.cluster.ask.model.PropertyUsage;
+import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
+import io.quarkiverse.raftconfig.cluster.ask.model.StaleReader;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
@@ -87,36 +87,42 @@ class FeedFrameCodecTest {
                 + CLUSTER_HEX);
         golden.put(new FeedFrame.Refer(List.of("a:1")), "00 01 06 0000000b 00000001 00000003 613a31");
         golden.put(new FeedFrame.Part(true, BYTES), "00 01 07 00000007 01 00000002 0a0b");
-        golden.put(new FeedFrame.Answer(8, new FeedResponse.Written(CLUSTER_REVISION, BYTES, Verdicts.NOT_ASKED)),
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Written(CLUSTER_REVISION, BYTES, CombinedCheckResults.NOT_ASKED)),
                 "00 01 08 00000027 0000000000000008 01 " + PLACE_HEX + " 00000002 0a0b");
-        golden.put(new FeedFrame.Answer(8, new FeedResponse.ReadAt(CLUSTER_REVISION, Verdicts.NOT_ASKED)),
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.ReadAt(CLUSTER_REVISION, CombinedCheckResults.NOT_ASKED)),
                 "00 01 08 00000021 0000000000000008 02 " + PLACE_HEX);
         golden.put(new FeedFrame.Answer(8, new FeedResponse.Awaited(3, 2, 1)),
                 "00 01 08 00000021 0000000000000008 03 0000000000000003 0000000000000002 0000000000000001");
         golden.put(new FeedFrame.Answer(8, new FeedResponse.Failed(FeedResponse.FailureCause.REFUSED, "no")),
                 "00 01 08 00000010 0000000000000008 04 05 00000002 6e6f");
-        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Check(new Build("a", "bc"), BYTES, null)),
+        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Check(new ApplicationBuild("a", "bc"), BYTES, null)),
                 "00 01 04 00000022 0000000000000008 0000000000000009 04 00000001 61 00000002 6263 00000002 0a0b");
         golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(ReasonCode.UNSPECIFIED.of("no").at("a")))),
                 "00 01 08 00000018 0000000000000008 05 00000001 00000001 61 00000002 6e6f");
         golden.put(
                 new FeedFrame.Answer(8,
-                        new FeedResponse.ReadAt(CLUSTER_REVISION, Verdicts.NOT_ASKED.alsoUnchecked(List.of("a")))),
+                        new FeedResponse.ReadAt(CLUSTER_REVISION, CombinedCheckResults.NOT_ASKED.alsoUnchecked(List.of("a")))),
                 "00 02 08 0000002a 0000000000000008 02 " + PLACE_HEX + " 00000001 00000001 61");
         golden.put(
                 new FeedFrame.Answer(8,
-                        new FeedResponse.Written(CLUSTER_REVISION, BYTES, Verdicts.NOT_ASKED.alsoUnchecked(List.of("a")))),
+                        new FeedResponse.Written(CLUSTER_REVISION, BYTES,
+                                CombinedCheckResults.NOT_ASKED.alsoUnchecked(List.of("a")))),
                 "00 02 08 00000030 0000000000000008 01 " + PLACE_HEX + " 00000002 0a0b 00000001 00000001 61");
-        golden.put(new FeedFrame.Pending(Outdated.of(List.of("a"))),
+        golden.put(new FeedFrame.Pending(OutdatedInstances.of(List.of("a"))),
                 "00 01 0c 00000019 0000000000000001 00000001 00000001 61 0000000000000001");
-        golden.put(new FeedFrame.Builds(List.of(new Build("a", "bc"))), "00 01 09 0000000f 00000001 00000001 61 00000002 6263");
-        golden.put(new FeedFrame.Try(8, FeedFrame.Step.ONE, 7, List.of("x"), List.of(new Build("a", "bc")), BYTES, null),
+        golden.put(new FeedFrame.Builds(List.of(new ApplicationBuild("a", "bc"))),
+                "00 01 09 0000000f 00000001 00000001 61 00000002 6263");
+        golden.put(
+                new FeedFrame.Try(8, FeedFrame.Step.ONE, 7, List.of("x"), List.of(new ApplicationBuild("a", "bc")), BYTES,
+                        null),
                 "00 01 0a 00000030 0000000000000008 01 0000000000000007 00000001 00000001 78 "
                         + "00000001 00000001 61 00000002 6263 01 00000002 0a0b");
         golden.put(new FeedFrame.Try(8, FeedFrame.Step.OVER, 0, List.of(), List.of(), null, null),
                 "00 01 0a 0000001a 0000000000000008 04 0000000000000000 00000000 00000000 00");
-        golden.put(new FeedFrame.Tried(8, FeedFrame.Step.ALL, new TrialTally(1, 2, 3, 4, 5, 6, List.of(new Build("a", "bc")),
-                List.of(new TrialTally.InstanceResult("n", "a", TrialTally.Vote.LOST, "x")))),
+        golden.put(
+                new FeedFrame.Tried(8, FeedFrame.Step.ALL,
+                        new TrialTally(1, 2, 3, 4, 5, 6, List.of(new ApplicationBuild("a", "bc")),
+                                List.of(new TrialTally.InstanceResult("n", "a", TrialTally.Vote.LOST, "x")))),
                 "00 01 0b 0000005c 0000000000000008 03 0000000000000001 0000000000000002 0000000000000003 0000000000000004 "
                         + "0000000000000005 0000000000000006 00000001 00000001 61 00000002 6263 00000001 00000001 6e 00000001 61 01 00000001 78");
         // In version 2 also what the trial is about, and what the builds have done with the values.
@@ -126,7 +132,7 @@ class FeedFrameCodecTest {
                         + "00000001 00000001 78 00000003 616e6e 00000001 62 0000000000000009 0000000000000007 00000002 6e6f");
         golden.put(
                 new FeedFrame.Tried(8, FeedFrame.Step.CALL,
-                        TrialTally.NOBODY.using(new Build("a", "bc"), TrialTally.Use.AT_WORK)),
+                        TrialTally.NOBODY.using(new ApplicationBuild("a", "bc"), TrialTally.Use.AT_WORK)),
                 "00 02 0b 00000051 0000000000000008 00 " + "0000000000000000 ".repeat(6) + "00000000 00000000 "
                         + "00000001 00000001 61 00000002 6263 02");
         golden.putAll(goldenOfApplications());
@@ -138,31 +144,35 @@ class FeedFrameCodecTest {
         return golden;
     }
 
-    private static FeedResponse described(Map<String, String> valueType, @Nullable List<Description.Deployed> deployed) {
-        var declared = new Description.Declared("x", "t", "a", true, Effect.LIVE, "b", false, false, List.of(), List.of(),
+    private static FeedResponse described(Map<String, String> valueType, @Nullable List<SchemaDescription.Deployed> deployed) {
+        var declared = new SchemaDescription.Declared("x", "t", "a", true, ChangeEffect.LIVE, "b", false, false, List.of(),
+                List.of(),
                 valueType);
-        return new FeedResponse.Checked(List.of(), Verdict.NONE, new Description(List.of(declared), List.of(), deployed));
+        return new FeedResponse.Checked(List.of(), CheckResult.NONE,
+                new SchemaDescription(List.of(declared), List.of(), deployed));
     }
 
     private static Map<FeedFrame, String> goldenOfApplications() {
-        Build build = new Build("a", "bc", List.of("a", "p"));
-        FailedPlace failed = new FailedPlace("b", "no");
-        Usage usage = new Usage(Effect.RESTART, List.of("k"), List.of("i"), "y", new Usage.Shadow("X", "e", 300));
-        Verdict verdict = new Verdict(true,
-                new TreeMap<>(Map.of("x", new Finding(usage, true, null, "u", false, List.of(failed)))));
-        Inquiry inquiry = new Inquiry(Inquiry.Topic.NEW_VALUES, 7, List.of(new Change("x", "1", Expectation.none())),
+        ApplicationBuild build = new ApplicationBuild("a", "bc", List.of("a", "p"));
+        FailedReader failed = new FailedReader("b", "no");
+        PropertyUsage usage = new PropertyUsage(ChangeEffect.RESTART, List.of("k"), List.of("i"), "y",
+                new PropertyUsage.Shadow("X", "e", 300));
+        CheckResult checkResult = new CheckResult(true,
+                new TreeMap<>(Map.of("x", new PropertyCheckResult(usage, true, null, "u", false, List.of(failed)))));
+        CheckRequest checkRequest = new CheckRequest(CheckRequest.Topic.NEW_VALUES, 7,
+                List.of(new Change("x", "1", Expectation.none())),
                 List.of(new Change("y", null, Expectation.none())), new TreeSet<>(List.of("x")), true, 6);
-        Description description = new Description(
-                List.of(new Description.Declared("x", "t", "a", true, Effect.LIVE, "b", false, true, List.of("c"),
+        SchemaDescription description = new SchemaDescription(
+                List.of(new SchemaDescription.Declared("x", "t", "a", true, ChangeEffect.LIVE, "b", false, true, List.of("c"),
                         List.of("v"), Map.of())),
-                List.of(new Description.Mapping("p", "m")));
+                List.of(new SchemaDescription.Mapping("p", "m")));
         Map<FeedFrame, String> golden = new LinkedHashMap<>();
-        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Check(build, BYTES, inquiry)),
+        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Check(build, BYTES, checkRequest)),
                 "00 02 04 0000005a "
                         + "0000000000000008 0000000000000009 04 00000001 61 00000006 626320612c70 00000002 0a0b "
                         + "04 0000000000000007 00000001 00000001 78 01 00000001 31 00000001 00000001 79 00 "
                         + "00000001 00000001 78 01 0000000000000006 ");
-        golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(), verdict, description)),
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(), checkResult, description)),
                 "00 02 08 00000094 "
                         + "0000000000000008 05 00000000 "
                         + "01 00000001 00000001 78 01 00000001 00000001 6b 00000001 00000001 69 01 00000001 79 "
@@ -172,18 +182,19 @@ class FeedFrameCodecTest {
         golden.put(
                 new FeedFrame.Answer(8,
                         new FeedResponse.ReadAt(CLUSTER_REVISION,
-                                new Verdicts(List.of(), List.of("a"), new TreeMap<>(Map.of(build, Verdict.NONE))))),
+                                new CombinedCheckResults(List.of(), List.of("a"),
+                                        new TreeMap<>(Map.of(build, CheckResult.NONE))))),
                 "00 03 08 00000046 "
                         + "0000000000000008 02 "
                         + PLACE_HEX
                         + "00000000 00000001 00000001 61 00000001 00000001 61 00000006 626320612c70 00 00000000 ");
-        golden.put(FeedFrame.Census.of(build, Instances.one("n", 7, List.of("x"), List.of(failed))),
+        golden.put(FeedFrame.Census.of(build, BuildInstances.one("n", 7, List.of("x"), List.of(failed))),
                 "00 01 0d 0000005c "
                         + "00000001 00000001 61 00000006 626320612c70 0000000000000001 0000000000000007 "
                         + "0000000000000001 00000001 00000001 78 0000000000000001 00000001 00000001 6e "
                         + "00000001 00000001 62 00000002 6e6f 0000000000000001 ");
         golden.put(FeedFrame.Census.of(build,
-                Instances.one("n", 7, List.of("x"), List.of(failed)).with(Map.of(failed, List.of("y")), Map.of("n", "3"))),
+                BuildInstances.one("n", 7, List.of("x"), List.of(failed)).with(Map.of(failed, List.of("y")), Map.of("n", "3"))),
                 "00 02 0d 00000082 "
                         + "00000001 00000001 61 00000006 626320612c70 0000000000000001 0000000000000007 "
                         + "0000000000000001 00000001 00000001 78 0000000000000001 00000001 00000001 6e "
@@ -193,31 +204,34 @@ class FeedFrameCodecTest {
     }
 
     private static Map<FeedFrame, String> goldenOfSingleInstances() {
-        Build build = new Build("a", "bc");
-        Verdict verdict = new Verdict(true, new TreeMap<>(
-                Map.of("x", new Finding(Usage.UNUSED.withRemaining(List.of("y")), false, null, null, false, List.of()))));
+        ApplicationBuild build = new ApplicationBuild("a", "bc");
+        CheckResult checkResult = new CheckResult(true, new TreeMap<>(
+                Map.of("x", new PropertyCheckResult(PropertyUsage.UNUSED.withRemaining(List.of("y")), false, null, null, false,
+                        List.of()))));
         Map<FeedFrame, String> golden = new LinkedHashMap<>();
         golden.put(
-                new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(), Verdict.NONE,
-                        new Description(List.of(), List.of(), List.of(new Description.Deployed("x", "1", "s", 250))))),
+                new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(), CheckResult.NONE,
+                        new SchemaDescription(List.of(), List.of(),
+                                List.of(new SchemaDescription.Deployed("x", "1", "s", 250))))),
                 "00 04 08 00000037 0000000000000008 05 00000000 00 00000000 01 00000000 00000000 00000000 "
                         + "00000001 00000001 78 01 00000001 31 00000001 73 000000fa");
         golden.put(
                 new FeedFrame.Builds(List.of(build),
-                        new TreeMap<>(Map.of(build, new Caveats(new TreeMap<>(Map.of("x", "b")), new TreeSet<>(List.of(-1)))))),
+                        new TreeMap<>(Map.of(build,
+                                new BuildConstraints(new TreeMap<>(Map.of("x", "b")), new TreeSet<>(List.of(-1)))))),
                 "00 03 09 00000034 00000001 00000001 61 00000002 6263 "
                         + "00000001 00000001 61 00000002 6263 00000001 00000001 78 00000001 62 00000001 ffffffff");
         golden.put(
                 new FeedFrame.Answer(8,
                         new FeedResponse.Awaited(3, 2, 1,
-                                List.of(new StuckPlace("n", "a", new FailedPlace("b", "no"), List.of("x"))))),
+                                List.of(new StaleReader("n", "a", new FailedReader("b", "no"), List.of("x"))))),
                 "00 02 08 00000043 0000000000000008 03 0000000000000003 0000000000000002 0000000000000001 "
                         + "00000001 00000001 6e 00000001 61 00000001 62 00000002 6e6f 00000001 00000001 78");
-        golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(), verdict, null)),
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(), checkResult, null)),
                 "00 03 08 0000003d 0000000000000008 05 00000000 "
                         + "01 00000001 00000001 78 02 00000000 00000000 00 00 00 00 00 00 00000000 00 "
                         + "00000001 00000001 78 00000001 00000001 79");
-        golden.put(FeedFrame.Census.of(build, Instances.of(1, 7).withWarnings(List.of("w"))),
+        golden.put(FeedFrame.Census.of(build, BuildInstances.of(1, 7).withWarnings(List.of("w"))),
                 "00 03 0d 00000044 00000001 00000001 61 00000002 6263 0000000000000001 0000000000000007 "
                         + "0000000000000000 00000000 00000000 00000000 00000000 00000000 00000001 00000001 77");
         return golden;
@@ -262,7 +276,7 @@ class FeedFrameCodecTest {
         for (int count : List.of(30, 31, 32, 1_024)) {
             // given builds, which this version announces without a loss
             FeedFrame.Builds builds = new FeedFrame.Builds(
-                    IntStream.range(0, count).mapToObj(i -> new Build("a" + i, "1")).toList());
+                    IntStream.range(0, count).mapToObj(i -> new ApplicationBuild("a" + i, "1")).toList());
             byte[] packet = FrameFragmenter.of(builds).get(0);
             assertThat(new FrameFragmenter().received(packet)).isEqualTo(builds);
 
@@ -270,7 +284,7 @@ class FeedFrameCodecTest {
             packet[1] = 1;
             assertThat(new FrameFragmenter().received(packet)).isInstanceOfSatisfying(FeedFrame.Builds.class, read -> {
                 assertThat(read.builds()).containsAll(builds.builds());
-                assertThat(read.builds().contains(Build.UNKNOWN)).as(count + " builds").isEqualTo(count > 30);
+                assertThat(read.builds().contains(ApplicationBuild.UNKNOWN)).as(count + " builds").isEqualTo(count > 30);
             });
         }
     }

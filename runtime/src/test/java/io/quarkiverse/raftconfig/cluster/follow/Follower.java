@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.properties.state.TokenScope;
 final class Follower extends Node {
     private final FollowSettings settings;
     private final int followersMax;
-    private final Build build;
+    private final ApplicationBuild build;
     /** Null unless it has a token for one application. */
     final @Nullable TokenScope scope;
     private final Map<Long, Link> sources = new HashMap<>();
@@ -28,7 +28,7 @@ final class Follower extends Node {
     /** What the application has seen since the process started. */
     final Map<Object, Long> seen = new HashMap<>();
 
-    Follower(Tree tree, FollowSettings settings, int followersMax, Build build, @Nullable TokenScope scope) {
+    Follower(Tree tree, FollowSettings settings, int followersMax, ApplicationBuild build, @Nullable TokenScope scope) {
         super(tree, settings.address() == null ? "" : settings.address(), followersMax);
         this.settings = settings;
         this.followersMax = followersMax;

@@ -4,7 +4,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
@@ -100,13 +100,13 @@ final class Member extends Node {
                 tree.committed();
                 ClusterRevision clusterRevision = new ClusterRevision(current.id, current.newest().revision());
                 answer(ask.returnAddress(), new FeedResponse.Written(clusterRevision, Bytes.wrap(OutcomeCodec.encode(outcome)),
-                        Verdicts.NOT_ASKED));
+                        CombinedCheckResults.NOT_ASKED));
             } else if (request instanceof FeedRequest.Read read) {
                 if (read.command() != null) {
                     tree.count("dry runs");
                 }
                 answer(ask.returnAddress(), new FeedResponse.ReadAt(
-                        new ClusterRevision(current.id, current.newest().revision()), Verdicts.NOT_ASKED));
+                        new ClusterRevision(current.id, current.newest().revision()), CombinedCheckResults.NOT_ASKED));
             }
         });
     }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
 /** What members and followers of the simulation have in common: they serve. */
@@ -72,7 +72,7 @@ abstract class Node {
     }
 
     /** Asks an instance of this build, which follows this node. */
-    final void check(Build build, Consumer<FeedResponse> caller) {
+    final void check(ApplicationBuild build, Consumer<FeedResponse> caller) {
         long id = ++lastQuestion;
         long link = feedProtocol.ask(id, 1_000, new FeedRequest.Check(build, Bytes.EMPTY, null));
         if (link == ReturnAddress.OWN) {

@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
@@ -19,7 +19,8 @@ import io.quarkiverse.raftconfig.sim.VirtualTime;
 /** Three members and their followers, in one thread and virtual time. The same seed gives the same run. */
 final class Tree {
     /** Of the applications on the followers. */
-    static final List<Build> BUILDS = List.of(new Build("orders", "1"), new Build("orders", "2"), new Build("shop", "1"));
+    static final List<ApplicationBuild> BUILDS = List.of(new ApplicationBuild("orders", "1"),
+            new ApplicationBuild("orders", "2"), new ApplicationBuild("shop", "1"));
 
     final VirtualTime time = new VirtualTime();
     final long seed;

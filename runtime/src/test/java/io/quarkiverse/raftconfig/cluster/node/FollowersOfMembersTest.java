@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.Followers;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
@@ -31,7 +31,7 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 class FollowersOfMembersTest {
     private final VirtualCluster cluster = VirtualCluster.running(3, 1);
     private final List<NodeId> members = List.copyOf(cluster.running());
-    private final List<Build> asked = new ArrayList<>();
+    private final List<ApplicationBuild> asked = new ArrayList<>();
 
     @Test
     void aMemberWaitsForTheFollowersOfAllMembers() {
@@ -61,24 +61,24 @@ class FollowersOfMembersTest {
     @Test
     void aMemberAsksTheOtherApplicationsAboutNewValues() {
         // given a member with another build of the application than the others, and a follower of that member
-        runs(members.get(0), new Build("shop", "1"));
-        runs(members.get(1), new Build("shop", "1"));
-        runs(members.get(2), new Build("shop", "2"));
-        cluster.node(members.get(2)).serves(new Following(new Build("orders", "1")));
+        runs(members.get(0), new ApplicationBuild("shop", "1"));
+        runs(members.get(1), new ApplicationBuild("shop", "1"));
+        runs(members.get(2), new ApplicationBuild("shop", "2"));
+        cluster.node(members.get(2)).serves(new Following(new ApplicationBuild("orders", "1")));
         cluster.time().passMillis(100);
 
         // then each of the others asks one instance of both
-        Verdicts checked = check(members.get(0));
+        CombinedCheckResults checked = check(members.get(0));
         assertThat(checked.unchecked()).isEmpty();
         assertThat(checked.violations()).extracting(CodedViolation::message).containsExactly(
                 "can't be used by the application orders: it is asked as a follower",
                 "can't be used by the application shop (build 2): it is asked as a member");
-        assertThat(asked).containsExactlyInAnyOrder(new Build("shop", "2"), new Build("orders", "1"));
+        assertThat(asked).containsExactlyInAnyOrder(new ApplicationBuild("shop", "2"), new ApplicationBuild("orders", "1"));
 
         // when that member is gone, then there is nobody to ask
         cluster.crash(members.get(2));
         cluster.time().passMillis(5_000);
-        assertThat(check(members.get(0))).isEqualTo(Verdicts.NOT_ASKED);
+        assertThat(check(members.get(0))).isEqualTo(CombinedCheckResults.NOT_ASKED);
 
         // when it comes back, but its application has not started yet, then this is reported
         cluster.start(members.get(2));
@@ -89,7 +89,7 @@ class FollowersOfMembersTest {
     @Test
     void aNewMemberAndTheOthersGetToKnowTheirApplications() {
         // given members whose applications run
-        Build build = new Build("shop", "1");
+        ApplicationBuild build = new ApplicationBuild("shop", "1");
         members.forEach(member -> runs(member, build));
 
         // when a node joins, and its application starts
@@ -102,21 +102,21 @@ class FollowersOfMembersTest {
         cluster.time().passMillis(100);
 
         // then all know that there is only one build
-        assertThat(check(members.get(0))).isEqualTo(Verdicts.NOT_ASKED);
-        assertThat(check(joiner)).isEqualTo(Verdicts.NOT_ASKED);
+        assertThat(check(members.get(0))).isEqualTo(CombinedCheckResults.NOT_ASKED);
+        assertThat(check(joiner)).isEqualTo(CombinedCheckResults.NOT_ASKED);
     }
 
     @Test
     void checksOfManyBuildsLeaveRoomForReads() {
         // given 1,024 builds on and behind another member, whose followers don't answer
-        members.forEach(member -> runs(member, new Build("shop", "1")));
-        SortedSet<Build> builds = new TreeSet<>();
+        members.forEach(member -> runs(member, new ApplicationBuild("shop", "1")));
+        SortedSet<ApplicationBuild> builds = new TreeSet<>();
         for (int i = 0; i < 1_023; i++) {
-            builds.add(new Build("app-" + i, "1"));
+            builds.add(new ApplicationBuild("app-" + i, "1"));
         }
-        cluster.node(members.get(1)).serves(new Followers() {
+        cluster.node(members.get(1)).serves(new ConnectedFollowers() {
             @Override
-            public SortedSet<Build> builds() {
+            public SortedSet<ApplicationBuild> builds() {
                 return builds;
             }
 
@@ -126,15 +126,15 @@ class FollowersOfMembersTest {
                 return new CompletableFuture<>();
             }
         });
-        runs(members.get(1), new Build("shop", "1"));
+        runs(members.get(1), new ApplicationBuild("shop", "1"));
         cluster.time().passMillis(100);
 
         // when two writes wait for them
         RaftNode node = cluster.node(members.get(0));
         Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
-        List<CompletionStage<Verdicts>> checks = List.of(
-                node.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, values.changes()), false, 5_000),
-                node.check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, values.changes()), false, 5_000));
+        List<CompletionStage<CombinedCheckResults>> checks = List.of(
+                node.check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, 5_000),
+                node.check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, 5_000));
         cluster.time().passMillis(100);
 
         // then a read is answered
@@ -144,16 +144,17 @@ class FollowersOfMembersTest {
         checks.forEach(check -> assertThat(cluster.get(check).unchecked()).hasSize(1_023));
     }
 
-    private Verdicts check(NodeId through) {
+    private CombinedCheckResults check(NodeId through) {
         Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
         return cluster
-                .get(cluster.node(through).check(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, values.changes()), false, 5_000));
+                .get(cluster.node(through).check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false,
+                        5_000));
     }
 
-    private void runs(NodeId member, Build build) {
+    private void runs(NodeId member, ApplicationBuild build) {
         cluster.node(member).runs(new CheckingValues() {
             @Override
-            public Build build() {
+            public ApplicationBuild build() {
                 return build;
             }
 
@@ -167,10 +168,10 @@ class FollowersOfMembersTest {
     }
 
     /** One application that follows a member. */
-    private final class Following implements Followers {
-        private final Build build;
+    private final class Following implements ConnectedFollowers {
+        private final ApplicationBuild build;
 
-        Following(Build build) {
+        Following(ApplicationBuild build) {
             this.build = build;
         }
 
@@ -185,7 +186,7 @@ class FollowersOfMembersTest {
         }
 
         @Override
-        public SortedSet<Build> builds() {
+        public SortedSet<ApplicationBuild> builds() {
             return new TreeSet<>(List.of(build));
         }
 
@@ -207,12 +208,12 @@ class FollowersOfMembersTest {
         return cluster.get(cluster.node(through).awaitOnFollowers(1, 500));
     }
 
-    private static Followers followers(FeedResponse.Awaited awaited) {
+    private static ConnectedFollowers followers(FeedResponse.Awaited awaited) {
         return followers(CompletableFuture.completedFuture(awaited));
     }
 
-    private static Followers followers(CompletionStage<FeedResponse.Awaited> awaited) {
-        return new Followers() {
+    private static ConnectedFollowers followers(CompletionStage<FeedResponse.Awaited> awaited) {
+        return new ConnectedFollowers() {
             @Override
             public FeedFrame.Report total() {
                 return FeedFrame.Report.NONE;

@@ -2,8 +2,8 @@ package io.quarkiverse.raftconfig.cluster.node;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.Appender;
 import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
+import io.quarkiverse.raftconfig.cluster.node.host.LogAppender;
 import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.raft.InFlightCounts;
@@ -38,7 +38,7 @@ public final class Insides {
     private static Backlog backlog(RaftNode node) {
         NodeRequests requests = node.lifecycle().requests;
         CoreHost host = node.lifecycle().parts.host();
-        Appender appender = node.lifecycle().parts.appender();
+        LogAppender appender = node.lifecycle().parts.appender();
         return new Backlog(requests.openCalls(), requests.forgottenReads(), requests.openAsLeader(), host.awaitedAnswers(),
                 host.core().pendingReads(), appender.proposed(), appender.awaitsOutcomeUpTo(host.core().lastLog().index()),
                 appender.claimsForNothing());

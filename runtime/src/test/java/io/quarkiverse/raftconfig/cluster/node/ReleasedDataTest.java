@@ -143,7 +143,7 @@ class ReleasedDataTest {
                 defaults.snapshotBytes(), defaults.inFlightMax(), defaults.idempotencyKeysMax(),
                 defaults.idempotencyAgeMillis());
         nodes.put(id, RaftNode.start(settings,
-                new RaftNode.Ports(loop, new VirtualLanes(time, () -> 100).executors(), store, network.transport(loop),
+                new RaftNode.Ports(loop, new VirtualExecutors(time, () -> 100).executors(), store, network.transport(loop),
                         new WorkTimeMetrics()),
                 new SplittableRandom(id.hashCode())));
     }

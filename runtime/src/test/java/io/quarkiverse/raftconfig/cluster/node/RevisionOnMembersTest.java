@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Message;
@@ -103,8 +103,8 @@ class RevisionOnMembersTest {
 
     private record WithBeans(CompletableFuture<List<RejectedValues>> beans) implements CheckingValues {
         @Override
-        public Build build() {
-            return new Build("shop", "1");
+        public ApplicationBuild build() {
+            return new ApplicationBuild("shop", "1");
         }
 
         @Override

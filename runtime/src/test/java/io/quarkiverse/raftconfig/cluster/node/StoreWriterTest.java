@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.sim.VirtualTime;
 class StoreWriterTest {
     private final VirtualTime time = new VirtualTime();
     private final SimLoop loop = new SimLoop(time);
-    private final VirtualLanes lanes = new VirtualLanes(time, () -> 1_000);
+    private final VirtualExecutors lanes = new VirtualExecutors(time, () -> 1_000);
     private final InMemoryRaftStore store = new InMemoryRaftStore.Disk(new NodeId("n1"), new StorageId(1, 1)).open();
     private final List<StoreWrite> commits = new ArrayList<>();
     private final List<String> told = new ArrayList<>();

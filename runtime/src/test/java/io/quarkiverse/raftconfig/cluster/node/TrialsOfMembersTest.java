@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
@@ -137,8 +137,8 @@ class TrialsOfMembersTest {
         }
 
         @Override
-        public Build build() {
-            return new Build("shop", "1");
+        public ApplicationBuild build() {
+            return new ApplicationBuild("shop", "1");
         }
 
         @Override

@@ -61,7 +61,7 @@ public final class VirtualCluster {
         }
     }
 
-    private record Life(SimLoop loop, VirtualLanes lanes, InMemoryRaftStore store, RaftNode node) {
+    private record Life(SimLoop loop, VirtualExecutors lanes, InMemoryRaftStore store, RaftNode node) {
     }
 
     /** Nodes {@code n1}, {@code n2} and so on; none is started yet. */
@@ -162,7 +162,7 @@ public final class VirtualCluster {
             throw new IllegalStateException(id + " runs");
         }
         SimLoop loop = new SimLoop(time, () -> clocksMove.getAsBoolean());
-        VirtualLanes lanes = new VirtualLanes(time, () -> 120 + random.nextLong(30));
+        VirtualExecutors lanes = new VirtualExecutors(time, () -> 120 + random.nextLong(30));
         InMemoryRaftStore store = replica.disk.open();
         NodeSettings nodeSettings = settings.apply(TestSettings.of(SETTINGS.raft(), listed, SETTINGS.snapshotEntries(),
                 SETTINGS.snapshotBytes(), SETTINGS.inFlightMax(), SETTINGS.idempotencyKeysMax(),
@@ -214,7 +214,7 @@ public final class VirtualCluster {
         return replica(id).disk;
     }
 
-    VirtualLanes lanes(NodeId id) {
+    VirtualExecutors lanes(NodeId id) {
         return life(id).lanes;
     }
 

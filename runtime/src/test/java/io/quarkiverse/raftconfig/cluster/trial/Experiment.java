@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -25,7 +25,7 @@ final class Experiment {
     final World world;
     final Nature nature;
     /** Has a problem with the value; null for all. */
-    private final @Nullable Build concerned;
+    private final @Nullable ApplicationBuild concerned;
     final Change change;
     final long revision;
     /** The stored property at that revision; null for none. */
@@ -45,7 +45,7 @@ final class Experiment {
     /** The processes that have used the value, and since when; by name and start. */
     private final SortedMap<String, Long> users = new TreeMap<>();
     private final SortedSet<String> harmed = new TreeSet<>();
-    private final SortedSet<Build> first = new TreeSet<>();
+    private final SortedSet<ApplicationBuild> first = new TreeSet<>();
 
     /** What the value does to the applications. */
     enum Nature {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StateDecryptor;
@@ -26,7 +26,7 @@ final class Instance {
 
     final World world;
     final String name;
-    final Build build;
+    final ApplicationBuild build;
     /** Null for a member. */
     final @Nullable Instance source;
     private final SortedMap<Long, Instance> followers = new TreeMap<>();
@@ -46,7 +46,7 @@ final class Instance {
     @Nullable
     Experiment tries;
 
-    Instance(World world, String name, Build build, @Nullable Instance source) {
+    Instance(World world, String name, ApplicationBuild build, @Nullable Instance source) {
         this.world = world;
         this.name = name;
         this.build = build;

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
@@ -21,8 +21,8 @@ import io.quarkiverse.raftconfig.raft.Bytes;
 
 /** When a trial goes on, and how it ends. {@link TrialsTest} runs whole trials. */
 class TrialCoordinatorTest {
-    private static final Build SHOP = new Build("shop", "1");
-    private static final Build ORDERS = new Build("orders", "1");
+    private static final ApplicationBuild SHOP = new ApplicationBuild("shop", "1");
+    private static final ApplicationBuild ORDERS = new ApplicationBuild("orders", "1");
     /** How long nodes have time to answer at first. */
     private static final long CALL_MILLIS = 2_000;
     private static final long TRIAL_MILLIS = 10_000;
@@ -50,7 +50,7 @@ class TrialCoordinatorTest {
 
     @Test
     void alsoWithHundredsOfBuilds() {
-        List<Build> builds = IntStream.range(100, 500).mapToObj(i -> new Build("app-" + i, "1")).toList();
+        List<ApplicationBuild> builds = IntStream.range(100, 500).mapToObj(i -> new ApplicationBuild("app-" + i, "1")).toList();
         TrialTally ready = builds.stream().map(it -> all(2, it, Vote.FINE)).reduce(TrialTally.NOBODY, TrialTally::and);
 
         assertThat(play(coordinator, CALL_MILLIS, ready).one()).isEqualTo(builds);
@@ -269,7 +269,7 @@ class TrialCoordinatorTest {
         return all(1, SHOP, vote);
     }
 
-    private static TrialTally all(int count, Build build, Vote vote) {
+    private static TrialTally all(int count, ApplicationBuild build, Vote vote) {
         TrialTally all = TrialTally.NOBODY;
         for (int i = 0; i < count; i++) {
             all = all
@@ -278,7 +278,7 @@ class TrialCoordinatorTest {
         return all;
     }
 
-    private static InstanceResult result(String instance, Build build, Vote vote) {
+    private static InstanceResult result(String instance, ApplicationBuild build, Vote vote) {
         return new InstanceResult(instance, build.application(), vote, vote == Vote.OBJECTED ? "fails requests" : "test");
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -22,7 +22,8 @@ import io.quarkiverse.raftconfig.sim.VirtualTime;
 /** Three members, their followers, and experiments with one property, in one thread. The same seed gives the same run. */
 final class World {
     static final String NAME = "shop.timeout";
-    static final List<Build> BUILDS = List.of(new Build("shop", "1"), new Build("orders", "1"), new Build("orders", "2"));
+    static final List<ApplicationBuild> BUILDS = List.of(new ApplicationBuild("shop", "1"), new ApplicationBuild("orders", "1"),
+            new ApplicationBuild("orders", "2"));
 
     final VirtualTime time = new VirtualTime();
     final long seed;

@@ -267,7 +267,7 @@ class PlansTest {
         until(50, "debug", "true");
         until(50, "banner", null);
         plan(second(50), null, "later", "1");
-        ConfigTable lasting = state.published().visible().lastingAt(state.published().revision());
+        ConfigTable lasting = state.published().visible().permanentAt(state.published().revision());
         assertThat(lasting.properties().values()).extracting(it -> it.name() + "=" + it.value())
                 .containsExactly("banner=Welcome", "discount=0");
     }

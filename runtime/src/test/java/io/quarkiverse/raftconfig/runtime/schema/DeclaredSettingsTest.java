@@ -132,20 +132,20 @@ class DeclaredSettingsTest {
     }
 
     private static NameRules open(@Nullable List<String> protectedNames, List<String> listed) {
-        List<Declaration> all = new ArrayList<>();
+        List<PropertyDeclaration> all = new ArrayList<>();
         ADDRESS.forEach(it -> all.add(setting("bank.Api", "url", it)));
         List.of(POST_URL, SHARED_URL).forEach(it -> all.add(setting("post.Api", "url", it)));
         List.of("bank", "Api")
                 .forEach(it -> all.add(setting("bank.Api", "headers", "quarkus.rest-client." + it + ".headers.*")));
         all.add(setting("bank.Api", "timeout", TIMEOUT));
-        all.add(setting("bank.Api", "timeout", ALL_TIMEOUTS).with(Trait.DEFAULT));
+        all.add(setting("bank.Api", "timeout", ALL_TIMEOUTS).with(DeclarationTrait.DEFAULT));
         all.add(setting("Pool", "size", POOL));
         return new NameRules(protectedNames, NameRules.SECRET, listed, listed,
                 SchemaText.read(SchemaText.write(List.of(), all)).declaredNames(InternalNames::propertyOf, null));
     }
 
-    private static Declaration setting(String owner, String member, String name) {
-        return new Declaration(name, ValueType.of(String.class), true, true, owner, member, false, null, List.of())
-                .with(Trait.SETTING);
+    private static PropertyDeclaration setting(String owner, String member, String name) {
+        return new PropertyDeclaration(name, ValueType.of(String.class), true, true, owner, member, false, null, List.of())
+                .with(DeclarationTrait.SETTING);
     }
 }

@@ -50,6 +50,7 @@ class NamePatternTest {
 
     private static Schema schema(String declared, boolean mapped) {
         return SchemaText.read(SchemaText.write(List.of(), List.of(
-                new Declaration(declared, ValueType.of("int"), false, false, "acme.Shop", "member", mapped, null, List.of()))));
+                new PropertyDeclaration(declared, ValueType.of("int"), false, false, "acme.Shop", "member", mapped, null,
+                        List.of()))));
     }
 }

@@ -8,14 +8,16 @@ import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 
 /** The text that a build leaves, and what is read from it. */
 class SchemaTextTest {
     private static final MappingRoot SELLER = new MappingRoot("seller", "acme.Seller");
-    private static final Declaration NAME = new Declaration("seller.name", ValueType.of("java.lang.String"), false, false,
+    private static final PropertyDeclaration NAME = new PropertyDeclaration("seller.name", ValueType.of("java.lang.String"),
+            false, false,
             "acme.Seller", "name()", true, null, List.of("@Pattern(regexp=\\d\t[A-Z]\n)", "@Size(max=10)"));
-    private static final Declaration LIMIT = new Declaration("limits.*", ValueType.of("int"), false, true, "acme.Terms",
+    private static final PropertyDeclaration LIMIT = new PropertyDeclaration("limits.*", ValueType.of("int"), false, true,
+            "acme.Terms",
             "limits", false, "acme.LimitConverter", List.of(), "a\tdefault");
 
     @Test
@@ -34,7 +36,8 @@ class SchemaTextTest {
 
         // then nothing tells the builds apart, and another type does
         assertThat(SchemaText.read(one).fingerprint()).hasSize(64).isEqualTo(SchemaText.read(other).fingerprint());
-        Declaration wider = new Declaration("limits.*", ValueType.of("long"), false, true, "acme.Terms", "limits", false, null,
+        PropertyDeclaration wider = new PropertyDeclaration("limits.*", ValueType.of("long"), false, true, "acme.Terms",
+                "limits", false, null,
                 List.of());
         assertThat(SchemaText.read(SchemaText.write(List.of(SELLER), List.of(NAME, wider))).fingerprint())
                 .isNotEqualTo(SchemaText.read(one).fingerprint());
@@ -57,7 +60,7 @@ class SchemaTextTest {
 
     @Test
     void aStarOfAMappingIsOneSegment() {
-        Declaration limit = mapped("limits.*");
+        PropertyDeclaration limit = mapped("limits.*");
         Schema schema = SchemaText.read(SchemaText.write(List.of(), List.of(limit, mapped("a.*.b[*].c"), mapped("*"))));
 
         assertThat(schema.declarationsOf("limits.gold")).containsExactly(limit);
@@ -74,12 +77,12 @@ class SchemaTextTest {
         Schema schema = SchemaText.read(SchemaText.write(List.of(SELLER), List.of(NAME, LIMIT)));
 
         assertThat(schema.declarationsOf("%prod.seller.name")).containsExactly(NAME);
-        assertThat(schema.effect("%{test,dev}.limits.gold")).isEqualTo(Effect.LIVE);
-        assertThat(schema.effect("seller.name")).isEqualTo(Effect.RESTART);
-        assertThat(schema.effect("seller")).isEqualTo(Effect.UNUSED);
+        assertThat(schema.effect("%{test,dev}.limits.gold")).isEqualTo(ChangeEffect.LIVE);
+        assertThat(schema.effect("seller.name")).isEqualTo(ChangeEffect.RESTART);
+        assertThat(schema.effect("seller")).isEqualTo(ChangeEffect.UNUSED);
     }
 
-    private static Declaration mapped(String name) {
-        return new Declaration(name, ValueType.of("int"), false, false, "acme.A", "a", true, null, List.of());
+    private static PropertyDeclaration mapped(String name) {
+        return new PropertyDeclaration(name, ValueType.of("int"), false, false, "acme.A", "a", true, null, List.of());
     }
 }

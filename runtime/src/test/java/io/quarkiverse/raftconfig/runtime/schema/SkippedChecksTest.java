@@ -37,10 +37,10 @@ class SkippedChecksTest {
                 throw new NoClassDefFoundError("canary");
             }
         };
-        NextStart start = of(broken, with(() -> config.getOptionalValue("pool.size", Integer.class)));
+        NextStartSimulator nextStart = of(broken, with(() -> config.getOptionalValue("pool.size", Integer.class)));
 
         try (Logged log = Logged.forOperators()) {
-            assertThat(problems(start)).extracting(CodedViolation::name).containsExactly("pool.size");
+            assertThat(problems(nextStart)).extracting(CodedViolation::name).containsExactly("pool.size");
             assertThat(log.messages()).singleElement().asString().contains("RAFTCFG05335", "NoClassDefFoundError")
                     .doesNotContain("canary");
         }
@@ -48,21 +48,21 @@ class SkippedChecksTest {
 
     @Test
     void aStepThatFailsWithoutTheWriteTooIsLoggedOnce() {
-        NextStart start = of(with(() -> {
+        NextStartSimulator nextStart = of(with(() -> {
             config.getOptionalValue("pool.size", String.class);
             throw new IllegalStateException("canary");
         }));
 
         try (Logged log = Logged.forOperators()) {
-            assertThat(problems(start)).isEmpty();
-            assertThat(problems(start)).isEmpty();
+            assertThat(problems(nextStart)).isEmpty();
+            assertThat(problems(nextStart)).isEmpty();
             assertThat(log.messages()).singleElement().asString().contains("RAFTCFG05336", "pool.size", "the pool")
                     .doesNotContain("canary");
         }
     }
 
-    private static List<CodedViolation> problems(NextStart start) {
-        return start.problems(List.of(new Change("pool.size", "canary", Expectation.none())),
+    private static List<CodedViolation> problems(NextStartSimulator nextStart) {
+        return nextStart.problems(List.of(new Change("pool.size", "canary", Expectation.none())),
                 DecryptedState.EMPTY.after(List.of()));
     }
 
@@ -75,12 +75,12 @@ class SkippedChecksTest {
         };
     }
 
-    private NextStart of(ExtensionConfigValidator... extensions) {
+    private NextStartSimulator of(ExtensionConfigValidator... extensions) {
         Schema schema = Schema.of(application);
-        Dependents dependents = new Dependents(schema, config, source, reads, () -> List.of(extensions));
-        return new NextStart(schema, dependents,
+        PropertyDependents dependents = new PropertyDependents(schema, config, source, reads, () -> List.of(extensions));
+        return new NextStartSimulator(schema, dependents,
                 new HypotheticalConfig(schema, config, source, reads, ConfigBuilderSettings.PLAIN, application),
-                new DeclaredValues(schema, config, ConfigBuilderSettings.PLAIN,
+                new DeclaredValueValidator(schema, config, ConfigBuilderSettings.PLAIN,
                         Validation.buildDefaultValidatorFactory().getValidator(),
                         application),
                 ConfigValidator.EMPTY);

@@ -26,7 +26,7 @@ class FollowerSettingsValidatorTest {
 
     @Test
     void anotherApplicationNeedsTheAddressesAndAToken() throws Exception {
-        Settings settings = read(LaunchMode.NORMAL, Map.of("follow", SOURCES, "follow-token", TOKEN + "\n"));
+        ValidatedSettings settings = read(LaunchMode.NORMAL, Map.of("follow", SOURCES, "follow-token", TOKEN + "\n"));
 
         assertThat(settings.follow()).containsExactly("shop-followers:7421", "[::1]:7421");
         PeerSecurity security = settings.tls().withFollowers(new NodeId("orders"), null);
@@ -37,7 +37,7 @@ class FollowerSettingsValidatorTest {
 
     @Test
     void aReplicaMayFollowWithTheSecretAndServeOthers() throws Exception {
-        Settings settings = read(LaunchMode.NORMAL,
+        ValidatedSettings settings = read(LaunchMode.NORMAL,
                 Map.of("follow", SOURCES, "peer.secret", SECRET, "followers.port", "7421", "followers.write", "orders."));
 
         assertThat(settings.feed().port()).isEqualTo(7421);
@@ -47,7 +47,7 @@ class FollowerSettingsValidatorTest {
 
     @Test
     void aJobEmptiesTheSettingsOfMembers() {
-        Settings settings = read(LaunchMode.NORMAL,
+        ValidatedSettings settings = read(LaunchMode.NORMAL,
                 Map.of("follow", SOURCES, "peer.secret", SECRET, "startup.mode", "best-effort",
                         "members", "", "join", "", "discovery.service", "", "data-dir", "", "followers.port", ""));
 
@@ -68,7 +68,7 @@ class FollowerSettingsValidatorTest {
 
     @Test
     void inDevModeAndTestsTheAddressesAreEnough() throws Exception {
-        Settings settings = read(LaunchMode.DEVELOPMENT, Map.of("follow", "localhost:7421"));
+        ValidatedSettings settings = read(LaunchMode.DEVELOPMENT, Map.of("follow", "localhost:7421"));
         assertThat(settings.tls().withFollowers(new NodeId("a"), null)).isEqualTo(PeerSecurity.NONE);
         // A token turns TLS on, like a secret.
         assertThat(read(LaunchMode.TEST, Map.of("follow", "localhost:7421", "follow-token", TOKEN)).tls().plainText())
@@ -134,7 +134,7 @@ class FollowerSettingsValidatorTest {
 
     @Test
     void theTextOfTheSettingsHasNoToken() {
-        Settings settings = read(LaunchMode.NORMAL, Map.of("follow", SOURCES, "follow-token", TOKEN));
+        ValidatedSettings settings = read(LaunchMode.NORMAL, Map.of("follow", SOURCES, "follow-token", TOKEN));
 
         assertThat(settings + " " + settings.tls()).contains("follow-token", "token=set").doesNotContain(TOKEN);
     }

@@ -48,7 +48,7 @@ class KeySettingsTest {
 
     @Test
     void noTextForPeopleHasAKey() {
-        Settings settings = TestSettings.read(LaunchMode.NORMAL,
+        ValidatedSettings settings = TestSettings.read(LaunchMode.NORMAL,
                 Map.of("secrets.key", KEY, "secrets.previous-keys", KEY + "1," + KEY + "2"));
         assertThat(settings.keyring().ids()).hasSize(3);
         assertThat(settings.toString() + settings.keyring()).doesNotContain(KEY);

@@ -29,7 +29,7 @@ class SettingsReaderTest {
     @Test
     void nothingNeedsToBeSet() {
         // when nothing is set in production
-        Settings settings = read(LaunchMode.NORMAL, Map.of());
+        ValidatedSettings settings = read(LaunchMode.NORMAL, Map.of());
 
         // then the defaults of the reference hold
         assertThat(settings.nodeId()).isNull();
@@ -70,7 +70,7 @@ class SettingsReaderTest {
 
     @Test
     void membersAreNamedWithTheirAddresses() {
-        Settings settings = read(LaunchMode.NORMAL, Map.of("members", THREE, "peer.insecure", "true", "node-id", "b"));
+        ValidatedSettings settings = read(LaunchMode.NORMAL, Map.of("members", THREE, "peer.insecure", "true", "node-id", "b"));
 
         assertThat(settings.nodeId()).isEqualTo(new NodeId("b"));
         assertThat(settings.members()).isEqualTo(new TreeMap<>(Map.of(
@@ -91,7 +91,7 @@ class SettingsReaderTest {
         // In dev and test mode the nodes are on this machine.
         assertThat(read(LaunchMode.DEVELOPMENT, Map.of("members", THREE)).tls().plainText()).isTrue();
         // A cluster of one opens no port, and may not grow.
-        Settings alone = read(LaunchMode.NORMAL, Map.of("members", "a=localhost:7420"));
+        ValidatedSettings alone = read(LaunchMode.NORMAL, Map.of("members", "a=localhost:7420"));
         assertThat(alone.tls().plainText()).isFalse();
         assertThat(alone.node().membership().peersAllowed()).isFalse();
     }
@@ -107,7 +107,7 @@ class SettingsReaderTest {
 
     @Test
     void podsFindTheirMembersByTheirService() {
-        Settings settings = read(LaunchMode.NORMAL,
+        ValidatedSettings settings = read(LaunchMode.NORMAL,
                 Map.of("discovery.service", "shop-peers", "peer.insecure", "true", "node-id",
                         "shop-3", "remove-gone-after", "10m"));
         assertThat(settings.members()).containsOnlyKeys(new NodeId("shop-0"), new NodeId("shop-1"), new NodeId("shop-2"));
@@ -138,7 +138,7 @@ class SettingsReaderTest {
                 "join[0]", "file:3", "names.protected[0]", "file.*", "names.secret[0]", "*file*");
 
         // when the environment has others, of the same and of another length
-        Settings settings = read(LaunchMode.NORMAL, file, Map.of(
+        ValidatedSettings settings = read(LaunchMode.NORMAL, file, Map.of(
                 "QUARKUS_RAFT_CONFIG_MEMBERS", "a=env:1,b=env:2,c=env:3", "QUARKUS_RAFT_CONFIG_JOIN", "env:4",
                 "QUARKUS_RAFT_CONFIG_NAMES_PROTECTED", "env.*", "QUARKUS_RAFT_CONFIG_NAMES_SECRET", "*env*,*other*"));
 
@@ -152,7 +152,7 @@ class SettingsReaderTest {
 
     @Test
     void theEnvironmentMayHaveAListByElement() {
-        Settings settings = read(LaunchMode.NORMAL, Map.of("peer.insecure", "true"), Map.of(
+        ValidatedSettings settings = read(LaunchMode.NORMAL, Map.of("peer.insecure", "true"), Map.of(
                 "QUARKUS_RAFT_CONFIG_MEMBERS_0_", "a=env:1", "QUARKUS_RAFT_CONFIG_MEMBERS_1_", "b=env:2",
                 "QUARKUS_RAFT_CONFIG_NAMES_SECRET_0_", "*pin*"));
 
@@ -163,7 +163,7 @@ class SettingsReaderTest {
     @Test
     void rightsMayBeSetForPrefixes() {
         // given a prefix with a dot at its end, one without, and two from the environment
-        Settings settings = read(LaunchMode.NORMAL, Map.of("rights.prefixes.\"pricing.eu.\".read", "sales,support",
+        ValidatedSettings settings = read(LaunchMode.NORMAL, Map.of("rights.prefixes.\"pricing.eu.\".read", "sales,support",
                 "rights.prefixes.shop.write[0]", "shop"),
                 Map.of(
                         "QUARKUS_RAFT_CONFIG_RIGHTS_PREFIXES__STOCK__WRITE", "stock",

@@ -25,30 +25,30 @@ public final class TestSettings {
      *
      * @param settings by name, without {@code quarkus.raft-config.} in front unless they are others of Quarkus
      */
-    public static Settings read(LaunchMode launchMode, Map<String, String> settings) {
+    public static ValidatedSettings read(LaunchMode launchMode, Map<String, String> settings) {
         return read(launchMode, settings, Map.of());
     }
 
     /** For a node that runs on the real clock: no stall of the machine exceeds a limit, unless the test sets a short one. */
-    public static Settings patient(LaunchMode launchMode, Map<String, String> settings) {
+    public static ValidatedSettings patient(LaunchMode launchMode, Map<String, String> settings) {
         return patient(launchMode, settings, new TimeLimits(10));
     }
 
-    public static Settings patient(LaunchMode launchMode, Map<String, String> settings, TimeLimits limits) {
+    public static ValidatedSettings patient(LaunchMode launchMode, Map<String, String> settings, TimeLimits limits) {
         Map<String, String> all = new TreeMap<>(
                 Map.of("election-timeout", "10s", "startup.timeout", "60s", "shutdown.timeout", "60s"));
         all.putAll(settings);
-        Settings read = read(launchMode, all);
-        return new Settings(launchMode, read.nodeId(), read.members(), read.pods(), read.tls(), read.dataDir(),
+        ValidatedSettings read = read(launchMode, all);
+        return new ValidatedSettings(launchMode, read.nodeId(), read.members(), read.pods(), read.tls(), read.dataDir(),
                 read.readiness(), read.mapping(), read.initial(), read.configured(), limits);
     }
 
     /** @param environment variables, by name */
-    public static Settings read(LaunchMode launchMode, Map<String, String> settings, Map<String, String> environment) {
+    public static ValidatedSettings read(LaunchMode launchMode, Map<String, String> settings, Map<String, String> environment) {
         Map<String, String> properties = new TreeMap<>();
         settings.forEach(
                 (name, value) -> properties.put(name.startsWith("quarkus.") ? name : "quarkus.raft-config." + name, value));
-        AtomicReference<@Nullable Settings> read = new AtomicReference<>();
+        AtomicReference<@Nullable ValidatedSettings> read = new AtomicReference<>();
         ConfigSourceFactory factory = context -> {
             read.set(SettingsReader.read(context, launchMode));
             return List.of();

@@ -8,10 +8,10 @@ import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
-import io.quarkiverse.raftconfig.runtime.schema.Dependents;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyReaderFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
@@ -28,7 +28,7 @@ class ConfigReadTrackerTest {
             .withInterceptors(tracker, new FallbackConfigSourceInterceptor(Map.of("rate.new", "former"))).build();
     private final NameRules names = new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of("rate.*"), List.of("rate.*"));
     private final Schema schema = Schema.of(getClass().getClassLoader());
-    private final Dependents dependents = new Dependents(schema, config, source, tracker, List::of);
+    private final PropertyDependents dependents = new PropertyDependents(schema, config, source, tracker, List::of);
     private final LiveParts parts = new LiveParts(DecryptedState.EMPTY::seen, List.of(), Runnable::run);
     private final PropertyUsageAnalyzer usageAnalyzer = new PropertyUsageAnalyzer(schema, tracker, dependents,
             new PropertyReaderFinder(schema, tracker, dependents, parts, DecryptedState.EMPTY.after(List.of()), Set.of(),
@@ -40,9 +40,9 @@ class ConfigReadTrackerTest {
         read("early", 10);
         usageAnalyzer.startHasEnded(Runnable::run);
 
-        assertThat(usageAnalyzer.effect("early")).isEqualTo(Effect.RESTART);
-        assertThat(usageAnalyzer.effect("%test.early")).isEqualTo(Effect.RESTART);
-        assertThat(usageAnalyzer.effect("other")).isEqualTo(Effect.UNUSED);
+        assertThat(usageAnalyzer.effect("early")).isEqualTo(ChangeEffect.RESTART);
+        assertThat(usageAnalyzer.effect("%test.early")).isEqualTo(ChangeEffect.RESTART);
+        assertThat(usageAnalyzer.effect("other")).isEqualTo(ChangeEffect.UNUSED);
     }
 
     @Test
@@ -50,9 +50,9 @@ class ConfigReadTrackerTest {
         usageAnalyzer.startHasEnded(Runnable::run);
 
         read("late", ConfigReadTracker.SEVERAL - 1);
-        assertThat(usageAnalyzer.effect("late")).isEqualTo(Effect.RESTART);
+        assertThat(usageAnalyzer.effect("late")).isEqualTo(ChangeEffect.RESTART);
         read("late", 1);
-        assertThat(usageAnalyzer.effect("late")).isEqualTo(Effect.LIVE);
+        assertThat(usageAnalyzer.effect("late")).isEqualTo(ChangeEffect.LIVE);
     }
 
     @Test
@@ -61,7 +61,7 @@ class ConfigReadTrackerTest {
 
         read("rate.once", 1);
 
-        assertThat(usageAnalyzer.effect("rate.once")).isEqualTo(Effect.RESTART);
+        assertThat(usageAnalyzer.effect("rate.once")).isEqualTo(ChangeEffect.RESTART);
         assertThat(usageAnalyzer.needsRestart("rate.once")).isFalse();
     }
 
@@ -73,7 +73,7 @@ class ConfigReadTrackerTest {
 
         assertThat(names.isTriedFirst("former")).isTrue();
         assertThat(names.needsApproval("former")).isTrue();
-        assertThat(usageAnalyzer.effect("former")).isEqualTo(Effect.LIVE);
+        assertThat(usageAnalyzer.effect("former")).isEqualTo(ChangeEffect.LIVE);
     }
 
     @Test
@@ -109,10 +109,10 @@ class ConfigReadTrackerTest {
         // then the record stays small, any name may be in use, and known ones are still counted
         assertThat(tracker.names()).hasSizeLessThan(ConfigReadTracker.CHARACTERS_MAX / 100);
         assertThat(tracker.pollPending()).isNull();
-        assertThat(usageAnalyzer.effect("never.seen")).isEqualTo(Effect.RESTART);
+        assertThat(usageAnalyzer.effect("never.seen")).isEqualTo(ChangeEffect.RESTART);
         assertThat(usageAnalyzer.needsRestart("never.seen")).isFalse();
         read("known", ConfigReadTracker.SEVERAL);
-        assertThat(usageAnalyzer.effect("known")).isEqualTo(Effect.LIVE);
+        assertThat(usageAnalyzer.effect("known")).isEqualTo(ChangeEffect.LIVE);
     }
 
     private void read(String name, int times) {

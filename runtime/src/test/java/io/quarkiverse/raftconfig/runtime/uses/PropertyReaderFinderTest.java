@@ -1,8 +1,8 @@
 package io.quarkiverse.raftconfig.runtime.uses;
 
-import static io.quarkiverse.raftconfig.cluster.ask.model.Effect.LIVE;
-import static io.quarkiverse.raftconfig.cluster.ask.model.Effect.RESTART;
-import static io.quarkiverse.raftconfig.cluster.ask.model.Effect.UNUSED;
+import static io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect.LIVE;
+import static io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect.RESTART;
+import static io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect.UNUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -16,12 +16,12 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Dependents;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
@@ -37,9 +37,9 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 class PropertyReaderFinderTest {
     private static final HypotheticalState EMPTY = DecryptedState.EMPTY.after(List.of());
 
-    private static final Declaration ASKING = injected("sign", "Display", true);
-    private static final Declaration MADE_LIVE = injected("sign", "Door", true).with(Trait.MADE_LIVE);
-    private static final Declaration KEEPING = injected("sign", "Counter", false);
+    private static final PropertyDeclaration ASKING = injected("sign", "Display", true);
+    private static final PropertyDeclaration MADE_LIVE = injected("sign", "Door", true).with(DeclarationTrait.MADE_LIVE);
+    private static final PropertyDeclaration KEEPING = injected("sign", "Counter", false);
 
     @Test
     void aNameWithoutReadersIsUnused() {
@@ -96,7 +96,7 @@ class PropertyReaderFinderTest {
 
     @Test
     void aBeanThatExistsBeforeTheNodeIgnoresTheNameAndHoldsNothing() {
-        Declaration filter = injected("sign", "Filter", false);
+        PropertyDeclaration filter = injected("sign", "Filter", false);
 
         assertThat(new Application(true, filter).usageAnalyzer.effect("sign")).isEqualTo(UNUSED);
         Application application = new Application(true, filter, MADE_LIVE);
@@ -125,9 +125,9 @@ class PropertyReaderFinderTest {
         assertThat(application.usageAnalyzer.effect("verbosity")).isEqualTo(RESTART);
     }
 
-    private static Declaration injected(String name, String type, boolean live) {
-        return new Declaration(name, ValueType.of(String.class), true, live, type, "field", false, null, List.of())
-                .with(Trait.INJECTED);
+    private static PropertyDeclaration injected(String name, String type, boolean live) {
+        return new PropertyDeclaration(name, ValueType.of(String.class), true, live, type, "field", false, null, List.of())
+                .with(DeclarationTrait.INJECTED);
     }
 
     /** Has started with an empty store. Its class {@code Filter} was created before the node. */
@@ -135,22 +135,22 @@ class PropertyReaderFinderTest {
         final PropertyReaderFinder readers;
         final PropertyUsageAnalyzer usageAnalyzer;
         private final SmallRyeConfig config;
-        private final StaleValueFinder staleValueFinder;
+        private final OutdatedValueFinder outdatedValueFinder;
 
-        Application(boolean holdsNames, Declaration... declared) {
+        Application(boolean holdsNames, PropertyDeclaration... declared) {
             Schema schema = SchemaText.read(SchemaText.write(List.of(), List.of(declared)));
             ConfigReadTracker tracker = new ConfigReadTracker();
             RaftConfigSource source = new RaftConfigSource(DecryptedState.EMPTY::seen, name -> false, name -> false,
                     new CollectionSyntax(name -> false, name -> false, name -> false), 270, true, Runnable::run);
             config = new SmallRyeConfigBuilder().addDefaultInterceptors().withSources(source).withInterceptors(tracker)
                     .withDefaultValues(Map.of("banner", "${sign:none}", "quarkus.log.level", "${verbosity:INFO}")).build();
-            Dependents dependents = new Dependents(schema, config, source, tracker, List::of);
+            PropertyDependents dependents = new PropertyDependents(schema, config, source, tracker, List::of);
             readers = new PropertyReaderFinder(schema, tracker, dependents,
                     new LiveParts(DecryptedState.EMPTY::seen, List.of(), Runnable::run),
                     EMPTY, Set.of("Filter"), holdsNames);
             usageAnalyzer = new PropertyUsageAnalyzer(schema, tracker, dependents, readers,
                     new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of());
-            staleValueFinder = new StaleValueFinder(schema, dependents, readers, tracker,
+            outdatedValueFinder = new OutdatedValueFinder(schema, dependents, readers, tracker,
                     new HypotheticalConfig(schema, config, source,
                             tracker, ConfigBuilderSettings.PLAIN, getClass().getClassLoader()),
                     DecryptedState.EMPTY::seen);
@@ -165,8 +165,8 @@ class PropertyReaderFinderTest {
 
         /** In the response to a write of a new value. */
         Set<String> keptBy(String name) {
-            return staleValueFinder.places(name,
-                    () -> staleValueFinder.after(List.of(new Change(name, "new", Expectation.none()))));
+            return outdatedValueFinder.places(name,
+                    () -> outdatedValueFinder.after(List.of(new Change(name, "new", Expectation.none()))));
         }
     }
 }

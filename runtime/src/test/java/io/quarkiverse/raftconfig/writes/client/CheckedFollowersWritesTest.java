@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowersWrites;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerWritePolicy;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -64,7 +64,7 @@ class CheckedFollowersWritesTest {
         }
 
         // and a copy that it sends after a lost connection is not made either
-        assertThatThrownBy(() -> writes.accepted("f", CommandCodec.encode(removal), FollowersWrites.Purpose.COPY, 5_000)
+        assertThatThrownBy(() -> writes.accepted("f", CommandCodec.encode(removal), FollowerWritePolicy.Purpose.COPY, 5_000)
                 .toCompletableFuture().join()).cause().isInstanceOfSatisfying(RequestFailedException.class,
                         it -> assertThat(it.kind()).isEqualTo(RequestFailure.OUTCOME_UNKNOWN));
 
@@ -82,7 +82,7 @@ class CheckedFollowersWritesTest {
     }
 
     private Command accepted(StampedCommand write) {
-        return writes.accepted("f", CommandCodec.encode(write), FollowersWrites.Purpose.WRITE, 5_000).toCompletableFuture()
+        return writes.accepted("f", CommandCodec.encode(write), FollowerWritePolicy.Purpose.WRITE, 5_000).toCompletableFuture()
                 .join().command();
     }
 

@@ -195,9 +195,9 @@ class ConfigStoreTest {
     @Test
     void aWriteWithoutTimeLeftIsNotProposed() {
         Transaction transaction = new Transaction("test", null, null, List.of(new Change("a", "1", Expectation.none())));
-        Deadline deadline = client.calls().deadline(Duration.ofSeconds(3));
+        Deadline deadline = client.nodeClient().deadline(Duration.ofSeconds(3));
         nowMillis.set(3_000);
-        CompletableFuture<Outcome> written = client.calls().proposingOnce(transaction, deadline, unchecked -> {
+        CompletableFuture<Outcome> written = client.nodeClient().proposingOnce(transaction, deadline, unchecked -> {
         });
         assertThat(written).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(NoLeader.class);
         assertThat(replica.proposals).isZero();

@@ -18,11 +18,11 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.Applications;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
@@ -138,12 +138,13 @@ public final class InMemoryNode extends UnusedNode {
     }
 
     @Override
-    public CompletionStage<Verdicts> check(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
-        return CompletableFuture.completedFuture(Verdicts.NOT_ASKED);
+    public CompletionStage<CombinedCheckResults> check(Supplier<CheckRequest> checkRequest, boolean isDryRun,
+            long timeoutMillis) {
+        return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
     }
 
     @Override
-    public SortedMap<Build, Caveats> caveats() {
+    public SortedMap<ApplicationBuild, BuildConstraints> buildConstraints() {
         return new TreeMap<>();
     }
 
@@ -153,13 +154,14 @@ public final class InMemoryNode extends UnusedNode {
     }
 
     @Override
-    public Applications applications() {
+    public RunningApplications applications() {
         throw new UnsupportedOperationException();
     }
 
     @Override
-    public CompletionStage<Verdicts> checkForFollower(Supplier<Inquiry> inquiry, boolean isDryRun, long timeoutMillis) {
-        return check(inquiry, isDryRun, timeoutMillis);
+    public CompletionStage<CombinedCheckResults> checkForFollower(Supplier<CheckRequest> checkRequest, boolean isDryRun,
+            long timeoutMillis) {
+        return check(checkRequest, isDryRun, timeoutMillis);
     }
 
     @Override

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.Followers;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
+import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
@@ -44,12 +44,12 @@ abstract class UnusedNode implements MemberNode {
     }
 
     @Override
-    public void runs(Application application) {
+    public void runs(QueryableApplication application) {
         throw new UnsupportedOperationException();
     }
 
     @Override
-    public Followers followers() {
+    public ConnectedFollowers followers() {
         throw new UnsupportedOperationException();
     }
 
@@ -119,7 +119,7 @@ abstract class UnusedNode implements MemberNode {
     }
 
     @Override
-    public void reportCaveats(Caveats caveats) {
+    public void reportConstraints(BuildConstraints buildConstraints) {
         throw new UnsupportedOperationException();
     }
 }

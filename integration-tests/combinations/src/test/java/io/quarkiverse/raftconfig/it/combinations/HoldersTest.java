@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.it.combinations;
 
-import io.quarkiverse.raftconfig.reason.ReasonCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -19,12 +18,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
 
 /**
@@ -142,16 +142,16 @@ class HoldersTest {
         // given billing, which also has the profile orders, and rejects one value
         Installation installation = new Installation(Safeguard.DIRECT);
         WiredNode holder = start(installation);
-        installation.startBilling().node().runs(new Application() {
+        installation.startBilling().node().runs(new QueryableApplication() {
             @Override
-            public Build build() {
-                return new Build("billing", "1", List.of("billing", "orders"));
+            public ApplicationBuild build() {
+                return new ApplicationBuild("billing", "1", List.of("billing", "orders"));
             }
 
             @Override
-            public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+            public CompletionStage<FeedResponse.Checked> evaluate(CheckRequest checkRequest, long timeoutMillis) {
                 return CompletableFuture
-                        .completedFuture(new FeedResponse.Checked("1".equals(inquiry.changes().get(0).value()) ? List.of()
+                        .completedFuture(new FeedResponse.Checked("1".equals(checkRequest.changes().get(0).value()) ? List.of()
                                 : List.of(ReasonCode.UNSPECIFIED.of("is wrong").at("billing.limit"))));
             }
         });

@@ -36,8 +36,8 @@ import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
 import io.quarkiverse.raftconfig.runtime.WiredNode.Deployment;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
@@ -142,7 +142,7 @@ final class Installation {
     }
 
     /** The second application, as a follower. */
-    WiredNode startOrders(Declaration... more) {
+    WiredNode startOrders(PropertyDeclaration... more) {
         return follow(deployment("orders", Integer.class, List.of(more)));
     }
 
@@ -200,11 +200,11 @@ final class Installation {
 
     Deployment shop() {
         return deployment("shop", String.class,
-                List.of(new Declaration(REQUIRED, ValueType.of(String.class), false, true, "shop",
-                        "name", false, null, List.of(), null, true, Set.of(Trait.INJECTED))));
+                List.of(new PropertyDeclaration(REQUIRED, ValueType.of(String.class), false, true, "shop",
+                        "name", false, null, List.of(), null, true, Set.of(DeclarationTrait.INJECTED))));
     }
 
-    private Deployment deployment(String application, Class<?> type, List<Declaration> more) {
+    private Deployment deployment(String application, Class<?> type, List<PropertyDeclaration> more) {
         List<String> names = Stream.of(Name.values()).map(Name::read).toList();
         List<String> listed = List.of("shop.*", "*.max-size");
         boolean isLive = isShopLive || !application.equals("shop");
@@ -214,19 +214,21 @@ final class Installation {
                                 .filter(it -> Name.OWN_OF_FOLLOWER.isReadOn(application)
                                         || !it.equals(Name.OWN_OF_FOLLOWER.read()))
                                 .map(it -> declaration(it, type, application))
-                                .filter(it -> isLive || !it.has(Trait.SETTING)))
+                                .filter(it -> isLive || !it.has(DeclarationTrait.SETTING)))
                         .toList(),
                 names.stream().collect(Collectors.toMap(it -> it, it -> DEPLOYED_VALUE)),
                 safeguard == Safeguard.TRIED ? listed : List.of(), safeguard == Safeguard.APPROVED ? listed : List.of(),
                 isLive ? null : protectedOnMembers);
     }
 
-    private static Declaration declaration(String name, Class<?> type, String application) {
+    private static PropertyDeclaration declaration(String name, Class<?> type, String application) {
         boolean isOfPool = name.equals(Name.OWN_OF_FOLLOWER.read());
-        Declaration declared = new Declaration(name.replace("[1]", "[*]"), ValueType.of(type), false, true, application,
+        PropertyDeclaration declared = new PropertyDeclaration(name.replace("[1]", "[*]"), ValueType.of(type), false, true,
+                application,
                 isOfPool ? "pool" : "field",
                 false, null, List.of());
-        return isOfPool || name.equals(Name.OF_REST_CLIENT.written) || name.equals(OTHER_NAME) ? declared.with(Trait.SETTING)
+        return isOfPool || name.equals(Name.OF_REST_CLIENT.written) || name.equals(OTHER_NAME)
+                ? declared.with(DeclarationTrait.SETTING)
                 : declared;
     }
 

@@ -14,26 +14,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 
 /** The follower {@code orders} judges the writes that come in through a member of the shop. */
 class JudgedWritesTest {
     private static final String REGION = "%orders.region";
-    private static final Verdict COMPLETE = new Verdict(true, new TreeMap<>());
-    private static final Declaration REQUIRED = new Declaration("region", ValueType.of(Integer.class), false, false, "orders",
-            "region", false, null, List.of(), null, true, Set.of(Trait.INJECTED));
-    private static final Declaration PIN = new Declaration("pin", ValueType.of(String.class), true, true, "orders", "pin",
+    private static final CheckResult COMPLETE = new CheckResult(true, new TreeMap<>());
+    private static final PropertyDeclaration REQUIRED = new PropertyDeclaration("region", ValueType.of(Integer.class), false,
+            false, "orders",
+            "region", false, null, List.of(), null, true, Set.of(DeclarationTrait.INJECTED));
+    private static final PropertyDeclaration PIN = new PropertyDeclaration("pin", ValueType.of(String.class), true, true,
+            "orders", "pin",
             false,
-            null, List.of()).with(Trait.SECRET);
+            null, List.of()).with(DeclarationTrait.SECRET);
 
     private final Installation installation = new Installation(Safeguard.DIRECT);
     private final WiredNode member = installation.member();
@@ -123,15 +125,15 @@ class JudgedWritesTest {
     void aRollbackNamesAnApplicationThatHasNotCheckedItsStart() {
         // given an application that answers only the check of types
         installation.json(member, put(REGION, "1"));
-        installation.startOrders(REQUIRED).node().runs(new Application() {
+        installation.startOrders(REQUIRED).node().runs(new QueryableApplication() {
             @Override
-            public Build build() {
-                return new Build("orders", "slow", List.of("orders"));
+            public ApplicationBuild build() {
+                return new ApplicationBuild("orders", "slow", List.of("orders"));
             }
 
             @Override
-            public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
-                return inquiry.topic() == Inquiry.Topic.NEXT_START ? new CompletableFuture<>()
+            public CompletionStage<FeedResponse.Checked> evaluate(CheckRequest checkRequest, long timeoutMillis) {
+                return checkRequest.topic() == CheckRequest.Topic.NEXT_START ? new CompletableFuture<>()
                         : CompletableFuture.completedFuture(new FeedResponse.Checked(List.of(), COMPLETE, null));
             }
         });

@@ -17,8 +17,8 @@ import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 
 /** The write that has {@code secret=true}. {@link CombinationsTest} has the later writes of such a property. */
@@ -149,8 +149,9 @@ class MarkedSecretsTest {
     void aSecretOfAMappingNeedsNoListedName() {
         Installation installation = new Installation(Safeguard.DIRECT);
         installation
-                .startOrders(new Declaration("stripe.key", ValueType.of(String.class), true, true, "orders", "key", false, null,
-                        List.of()).with(Trait.SECRET));
+                .startOrders(new PropertyDeclaration("stripe.key", ValueType.of(String.class), true, true, "orders", "key",
+                        false, null,
+                        List.of()).with(DeclarationTrait.SECRET));
 
         assertThat(installation.send(installation.member(), put("%orders.stripe.key", VALUE)).toString()).contains("422",
                 "secret=true");

@@ -13,8 +13,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
-import io.quarkiverse.raftconfig.runtime.schema.Declaration;
-import io.quarkiverse.raftconfig.runtime.schema.Trait;
+import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 
 /** The follower {@code orders} has opened settings of which the members know nothing. */
@@ -27,11 +27,13 @@ class OpenedByFollowersTest {
     private final WiredNode member = installation.member();
 
     private WiredNode start() {
-        return installation.startOrders(setting(URL, URI.class, Trait.OPENED), setting(FIXED, String.class, Trait.FIXED));
+        return installation.startOrders(setting(URL, URI.class, DeclarationTrait.OPENED),
+                setting(FIXED, String.class, DeclarationTrait.FIXED));
     }
 
-    private static Declaration setting(String name, Class<?> type, Trait phase) {
-        return new Declaration(name, ValueType.of(type), true, false, "Mongo", "setting()", true, null, List.of()).with(phase);
+    private static PropertyDeclaration setting(String name, Class<?> type, DeclarationTrait phase) {
+        return new PropertyDeclaration(name, ValueType.of(type), true, false, "Mongo", "setting()", true, null, List.of())
+                .with(phase);
     }
 
     private String write(String name, String value) {
@@ -79,7 +81,7 @@ class OpenedByFollowersTest {
         // given
         String size = "quarkus.mongodb.pool.max-size";
         Installation guarded = new Installation(Safeguard.APPROVED);
-        WiredNode orders = guarded.startOrders(setting(size, Integer.class, Trait.OPENED));
+        WiredNode orders = guarded.startOrders(setting(size, Integer.class, DeclarationTrait.OPENED));
         assertThat(guarded.send(guarded.member(), put("%orders." + size, "many")).status()).isEqualTo(422);
         JsonNode proposed = guarded.json(guarded.member(), put("%orders." + size, "7"));
         assertThat(orders.config().getOptionalValue(size, String.class)).isEmpty();
@@ -91,7 +93,8 @@ class OpenedByFollowersTest {
         restored.restore(guarded.send(guarded.leader(), new Exchange("GET", "backup")).body().getBytes());
 
         // then
-        assertThat(restored.startOrders(setting(size, Integer.class, Trait.OPENED)).config().getValue(size, String.class))
+        assertThat(restored.startOrders(setting(size, Integer.class, DeclarationTrait.OPENED)).config().getValue(size,
+                String.class))
                 .isEqualTo("7");
     }
 

@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
@@ -70,7 +70,7 @@ class ConsoleManyApplicationsIT {
             STORE.request("bob", "PATCH", "properties", "{" + String.join(",", fields) + "}", "application/merge-patch+json");
         }
         for (int number = 0; number < APPLICATIONS; number++) {
-            follow(new Build("service-" + number, "0123456789ab", List.of("service-" + number, "prod")));
+            follow(new ApplicationBuild("service-" + number, "0123456789ab", List.of("service-" + number, "prod")));
         }
         await().atMost(Cluster.START_TIMEOUT)
                 .until(() -> STORE.request("alice", "GET", "applications").path("applications").size() > APPLICATIONS);
@@ -97,9 +97,9 @@ class ConsoleManyApplicationsIT {
 
     @Test
     void whatAFollowerReportsStaysText() {
-        FailedPlace failed = new FailedPlace("bean" + MARKUP, "reason" + MARKUP);
-        follow(new Build("name" + MARKUP, "<b>build</b>", List.of("prod")))
-                .reportCondition(Instances.one("node" + MARKUP, 0, List.of("old" + MARKUP), List.of(failed))
+        FailedReader failed = new FailedReader("bean" + MARKUP, "reason" + MARKUP);
+        follow(new ApplicationBuild("name" + MARKUP, "<b>build</b>", List.of("prod")))
+                .reportCondition(BuildInstances.one("node" + MARKUP, 0, List.of("old" + MARKUP), List.of(failed))
                         .with(Map.of(failed, List.of("rejected" + MARKUP)), Map.of("started" + MARKUP, "values" + MARKUP)));
 
         Visitor alice = STORE.visitor("alice").open("");
@@ -113,7 +113,7 @@ class ConsoleManyApplicationsIT {
         assertThat(alice.page().locator(".injected")).hasCount(0);
     }
 
-    private FollowerNode follow(Build build) {
+    private FollowerNode follow(ApplicationBuild build) {
         NodeId id = new NodeId("follower-" + followers.size());
         TcpFeedTransport transport = new TcpFeedTransport(loop, FeedSettings.of("127.0.0.1", 0, 1, TimeLimits.PRODUCTION),
                 new PeerSecurity(SecretCredentials.withFollowers(STORE.secret(), null, id), false), id);
@@ -128,9 +128,9 @@ class ConsoleManyApplicationsIT {
     }
 
     /** Notes that it was asked, and answers as an earlier version does. */
-    private record Counted(Build build, Set<String> asked) implements Application {
+    private record Counted(ApplicationBuild build, Set<String> asked) implements QueryableApplication {
         @Override
-        public CompletionStage<FeedResponse.Checked> judge(Inquiry inquiry, long timeoutMillis) {
+        public CompletionStage<FeedResponse.Checked> evaluate(CheckRequest checkRequest, long timeoutMillis) {
             asked.add(build.application());
             return CompletableFuture.completedFuture(new FeedResponse.Checked(List.of()));
         }

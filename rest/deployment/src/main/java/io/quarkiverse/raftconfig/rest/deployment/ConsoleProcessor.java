@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
 import io.quarkiverse.raftconfig.rest.ApiResource;
-import io.quarkiverse.raftconfig.rest.Console;
+import io.quarkiverse.raftconfig.rest.ConsoleHandler;
 import io.quarkiverse.raftconfig.rest.runtime.RestRecorder;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
@@ -44,12 +44,13 @@ import io.quarkus.vertx.http.runtime.RouteConstants;
 @BuildSteps(onlyIf = { RaftConfigEnabled.class, RestProcessor.IsEnabled.class })
 public final class ConsoleProcessor {
     private static final Logger LOG = Logger.getLogger(ConsoleProcessor.class);
-    private static final String DIRECTORY = Console.class.getPackageName().replace('.', '/') + '/' + Console.DIRECTORY;
+    private static final String DIRECTORY = ConsoleHandler.class.getPackageName().replace('.', '/') + '/'
+            + ConsoleHandler.DIRECTORY;
 
     @BuildStep
     void bean(RaftConfigBuildTimeConfig config, BuildProducer<AdditionalBeanBuildItem> beans) {
         if (isWanted(config)) {
-            beans.produce(AdditionalBeanBuildItem.unremovableOf(Console.class));
+            beans.produce(AdditionalBeanBuildItem.unremovableOf(ConsoleHandler.class));
         }
     }
 
@@ -144,7 +145,7 @@ public final class ConsoleProcessor {
             ClassPathUtils.consumeAsPaths(DIRECTORY, directory -> {
                 try (Stream<Path> all = Files.walk(directory)) {
                     all.filter(Files::isRegularFile).map(it -> directory.relativize(it).toString().replace('\\', '/'))
-                            .filter(Console::canServe).forEach(files::add);
+                            .filter(ConsoleHandler::canServe).forEach(files::add);
                 } catch (IOException e) {
                     throw new UncheckedIOException("listing " + directory, e);
                 }

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.rest.RequestFilter;
 import io.quarkiverse.raftconfig.rest.access.Authentication;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.runtime.OwnCsrfProtection;
+import io.quarkiverse.raftconfig.rest.runtime.CsrfFilterExemption;
 import io.quarkiverse.raftconfig.rest.runtime.RestRecorder;
 import io.quarkiverse.raftconfig.rest.runtime.SettingsProducer;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
@@ -117,9 +117,9 @@ public final class RestProcessor {
     void exemptFromCsrfFilter(BuildProducer<AdditionalBeanBuildItem> beans,
             BuildProducer<AnnotationsTransformerBuildItem> transformers) {
         if (QuarkusClassLoader.isClassPresentAtRuntime(CSRF_FILTER)) {
-            beans.produce(new AdditionalBeanBuildItem(OwnCsrfProtection.class, OwnCsrfProtection.Exempt.class));
+            beans.produce(new AdditionalBeanBuildItem(CsrfFilterExemption.class, CsrfFilterExemption.Exempt.class));
             transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses()
-                    .whenClass(DotName.createSimple(CSRF_FILTER)).transform(it -> it.add(OwnCsrfProtection.Exempt.class))));
+                    .whenClass(DotName.createSimple(CSRF_FILTER)).transform(it -> it.add(CsrfFilterExemption.Exempt.class))));
         }
     }
 

@@ -52,7 +52,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -118,7 +118,8 @@ class SchemaApiTest {
 
         // when a follower wants to write them, then the application rejects those that it reads and can't use
         await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(((RaftNode) node)
-                .checkForFollower(() -> Inquiry.of(Inquiry.Topic.TYPES, 0, changes), true, 60_000).toCompletableFuture().get())
+                .checkForFollower(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, changes), true, 60_000)
+                .toCompletableFuture().get())
                 .satisfies(checked -> assertThat(checked.unchecked()).isEmpty())
                 .satisfies(checked -> assertThat(checked.violations()).extracting(CodedViolation::name)
                         .containsExactlyInAnyOrder("prices.count", "%test.prices.percent")));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.rest.http.LargeChange;
 import io.quarkiverse.raftconfig.rest.http.SlowReader;
-import io.quarkiverse.raftconfig.rest.http.WatchTimes;
+import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
 
@@ -75,8 +75,8 @@ class StuckReaderTest {
     static class Times {
         @Produces
         @Singleton
-        WatchTimes times() {
-            return new WatchTimes(Duration.ofMillis(100), Duration.ofMillis(500));
+        StreamIntervals intervals() {
+            return new StreamIntervals(Duration.ofMillis(100), Duration.ofMillis(500));
         }
     }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.rest.http.LargeChange;
-import io.quarkiverse.raftconfig.rest.http.WatchTimes;
+import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
@@ -337,8 +337,8 @@ class WatchApiTest {
     static class Times {
         @Produces
         @Singleton
-        WatchTimes times() {
-            return new WatchTimes(Duration.ofMillis(100), Duration.ofMinutes(1));
+        StreamIntervals intervals() {
+            return new StreamIntervals(Duration.ofMillis(100), Duration.ofMinutes(1));
         }
     }
 }

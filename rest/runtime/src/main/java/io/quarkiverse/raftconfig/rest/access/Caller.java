@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.rest.http.Call;
-import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.writes.AuditLog;
 import io.quarkiverse.raftconfig.writes.CallerName;
 import io.quarkiverse.raftconfig.writes.WriteRights;
@@ -42,7 +42,7 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
     }
 
     /** The caller that {@code RequestFilter} has attached; without it, one without rights. */
-    public static Caller of(Call call) {
+    public static Caller of(ApiCall call) {
         Caller caller = call.context().get(KEY);
         return caller == null ? new Caller("", Rights.NONE, null) : caller;
     }
@@ -70,7 +70,7 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
     }
 
     public void requireOwn(String application) {
-        require(Right.OWN, rights.owns(application), "the application " + Checks.printable(application));
+        require(Right.OWN, rights.owns(application), "the application " + RequestChecks.printable(application));
     }
 
     public void requireRead(String name) {
@@ -96,8 +96,8 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
     }
 
     /** As {@link #requireReadBelow}, but a team also gets the shared values, without those of other applications. */
-    public Selection select(String prefix) {
-        Selection selection = rights.select(prefix);
+    public PropertySelection select(String prefix) {
+        PropertySelection selection = rights.select(prefix);
         if (selection == null) {
             throw forbidden(Right.READ, below(prefix));
         }
@@ -169,7 +169,8 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
     }
 
     private static String below(String prefix) {
-        return prefix.isEmpty() ? "all properties" : "all properties that begin with \"" + Checks.printable(prefix) + "\"";
+        return prefix.isEmpty() ? "all properties"
+                : "all properties that begin with \"" + RequestChecks.printable(prefix) + "\"";
     }
 
     /** All names that an import of {@code names} can write: a list in it replaces the whole list. */

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.smallrye.mutiny.Uni;
@@ -25,7 +25,7 @@ public final class CallerReads {
                 .or(() -> config.getOptionalValue("quarkus.oidc.logout.path", String.class)).orElse(null);
     }
 
-    public Uni<ResponseBuilder> read(Call call) {
+    public Uni<ResponseBuilder> read(ApiCall call) {
         Caller caller = Caller.of(call);
         Rights rights = caller.rights();
         ObjectNode view = Json.object().put("name", caller.name()).put("authenticated", caller.identity() != null);

@@ -113,13 +113,13 @@ public final class Rights {
 
     /** The names with this prefix that the caller may read; null if the caller may not list them. */
     @Nullable
-    Selection select(String prefix) {
+    PropertySelection select(String prefix) {
         if (coverAll(Right.READ, prefix)) {
-            return new Selection(prefix, null);
+            return new PropertySelection(prefix, null);
         } else if (!applications.isReadableShared(prefix)) {
             return null;
         }
-        return new Selection(prefix,
+        return new PropertySelection(prefix,
                 name -> applications.isReadableShared(name)
                         || readable.stream().anyMatch(own -> ParsedName.isBelow(own, name)));
     }

@@ -4,7 +4,7 @@ import static io.quarkiverse.raftconfig.log.RaftConfigLog.AUDIT;
 
 import java.util.concurrent.TimeUnit;
 
-import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 
@@ -32,7 +32,7 @@ final class UnauthenticatedLog {
         if (rejected <= LINES_MAX) {
             SocketAddress address = request.remoteAddress();
             AUDIT.unauthenticated(address == null ? "" : address.hostAddress(),
-                    request.method() + " " + Checks.printable(request.path()));
+                    request.method() + " " + RequestChecks.printable(request.path()));
         }
     }
 }

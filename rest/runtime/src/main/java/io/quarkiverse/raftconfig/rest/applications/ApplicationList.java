@@ -9,14 +9,14 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
@@ -25,11 +25,11 @@ import io.smallrye.mutiny.Uni;
 /** Lists the running applications. */
 public record ApplicationList(Node node) {
 
-    public Uni<ResponseBuilder> read(Call call) {
+    public Uni<ResponseBuilder> read(ApiCall call) {
         Caller caller = Caller.of(call);
         caller.requireAny();
         call.throwIfInvalid();
-        return AllInstances.of(node).map(running -> {
+        return RunningInstances.of(node).map(running -> {
             ObjectNode view = view(running.census(), caller);
             running.missingMembers().forEach(view.putArray("missingMembers")::add);
             return Responses.ok(view);
@@ -37,9 +37,9 @@ public record ApplicationList(Node node) {
     }
 
     private ObjectNode view(FeedFrame.Census census, Caller caller) {
-        SortedMap<String, SortedMap<Build, Instances>> byName = new TreeMap<>();
+        SortedMap<String, SortedMap<ApplicationBuild, BuildInstances>> byName = new TreeMap<>();
         census.builds().forEach((build, instances) -> {
-            if (!build.equals(Build.UNKNOWN)
+            if (!build.equals(ApplicationBuild.UNKNOWN)
                     && caller.rights().coverAll(Right.READ, ParsedName.withProfile(build.application(), ""))) {
                 byName.computeIfAbsent(build.application(), name -> new TreeMap<>()).put(build, instances);
             }
@@ -47,13 +47,13 @@ public record ApplicationList(Node node) {
         ObjectNode view = Json.object().put("revision", node.state().revision());
         ArrayNode list = view.putArray("applications");
         byName.forEach((name, builds) -> add(list.addObject().put("name", name), builds));
-        Instances unknown = census.builds().get(Build.UNKNOWN);
+        BuildInstances unknown = census.builds().get(ApplicationBuild.UNKNOWN);
         return view.put("unknown", unknown == null ? 0 : unknown.count()).put("sharedToken",
-                census.builds().values().stream().mapToLong(Instances::withSharedToken).sum());
+                census.builds().values().stream().mapToLong(BuildInstances::withSharedToken).sum());
     }
 
-    private static void add(ObjectNode application, SortedMap<Build, Instances> builds) {
-        Instances all = builds.values().stream().reduce(Instances::and).orElseThrow();
+    private static void add(ObjectNode application, SortedMap<ApplicationBuild, BuildInstances> builds) {
+        BuildInstances all = builds.values().stream().reduce(BuildInstances::and).orElseThrow();
         ArrayNode list = application.put("instances", all.count()).put("lowestRevision", all.lowestRevision())
                 .put("sharedToken", all.withSharedToken())
                 .putArray("builds");
@@ -65,9 +65,9 @@ public record ApplicationList(Node node) {
             instances.outdatedNodes().forEach(pending.putArray("nodes")::add);
             instances.outdated().byName().keySet().forEach(pending.putArray("names")::add);
             ArrayNode failed = view.putArray("failed");
-            instances.failed().forEach((place, count) -> EffectViews.addIfAny(
-                    failed.addObject().put("place", place.place()).put("reason", place.reason()).put("instances", count),
-                    "names", instances.rejectedNames().getOrDefault(place, List.of())));
+            instances.failed().forEach((reader, count) -> EffectViews.addIfAny(
+                    failed.addObject().put("place", reader.place()).put("reason", reader.reason()).put("instances", count),
+                    "names", instances.rejectedNames().getOrDefault(reader, List.of())));
             EffectViews.addIfAny(view, "warnings", instances.warnings());
             instances.startupValues().forEach(
                     (node, values) -> view.withArray("startupValues").addObject().put("node", node).put("values", values));

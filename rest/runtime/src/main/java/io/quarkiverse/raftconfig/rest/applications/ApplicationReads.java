@@ -10,11 +10,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Description;
-import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
-import io.quarkiverse.raftconfig.cluster.ask.model.Inquiry;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdict;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
+import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
+import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.Node;
@@ -23,23 +23,23 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
-import io.quarkiverse.raftconfig.rest.cluster.Members;
-import io.quarkiverse.raftconfig.rest.http.Call;
-import io.quarkiverse.raftconfig.rest.http.Checks;
-import io.quarkiverse.raftconfig.rest.http.Cursor;
+import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.PageCursor;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Asks one instance of an application what it declares, and which stored properties it uses. */
 public record ApplicationReads(Node node, NameRules names) {
-    public Uni<ResponseBuilder> schema(Call call, String application) {
-        Build build = build(call, application);
-        return ask(build, Inquiry.of(Inquiry.Topic.SCHEMA, 0, List.of())).map(reply -> {
+    public Uni<ResponseBuilder> schema(ApiCall call, String application) {
+        ApplicationBuild build = build(call, application);
+        return ask(build, CheckRequest.of(CheckRequest.Topic.SCHEMA, 0, List.of())).map(reply -> {
             if (reply.description() == null) {
                 throw noAnswer(build);
             }
@@ -52,22 +52,23 @@ public record ApplicationReads(Node node, NameRules names) {
     }
 
     /** This member may know a secret that the instance does not. */
-    private void addDeployed(ArrayNode list, List<Description.Deployed> deployed, Build build) {
+    private void addDeployed(ArrayNode list, List<SchemaDescription.Deployed> deployed, ApplicationBuild build) {
         Predicate<String> isEncrypted = node.state().visible().encryptedWith(build.profiles());
-        for (Description.Deployed each : deployed) {
+        for (SchemaDescription.Deployed each : deployed) {
             boolean isHidden = each.value() == null || names.isSecret(each.name(), each.value())
                     || isEncrypted.test(each.name());
-            Views.putValue(list.addObject().put("name", each.name()), each.value(), isHidden).put("source", each.source())
+            PropertyViews.putValue(list.addObject().put("name", each.name()), each.value(), isHidden)
+                    .put("source", each.source())
                     .put("ordinal", each.ordinal());
         }
     }
 
     /** The values are those of this member. The instance sends none, so its environment stays private. */
-    public Uni<ResponseBuilder> effective(Call call, String application) {
+    public Uni<ResponseBuilder> effective(ApiCall call, String application) {
         String prefix = call.prefix();
         int limit = call.limit();
-        Cursor cursor = call.cursor();
-        Build build = build(call, application);
+        PageCursor cursor = call.cursor();
+        ApplicationBuild build = build(call, application);
         Rights rights = Caller.of(call).rights();
         return Uni.createFrom().deferred(() -> {
             ClientVisibleState state = node.state().visible();
@@ -77,26 +78,26 @@ public record ApplicationReads(Node node, NameRules names) {
                             && ParsedName.of(it.name()).withoutProfile().startsWith(prefix))
                     .filter(it -> rights.mayRead(it.name())).limit(limit + 1L).toList();
             List<Property> page = found.subList(0, Math.min(found.size(), limit));
-            return ask(build, Inquiry.ofUsage(state.revision(), page.stream().map(Property::name))).map(reply -> {
-                ObjectNode view = view(build, state.revision(), page, reply.verdict());
+            return ask(build, CheckRequest.ofUsage(state.revision(), page.stream().map(Property::name))).map(reply -> {
+                ObjectNode view = view(build, state.revision(), page, reply.checkResult());
                 return Responses.ok(found.size() <= limit ? view
-                        : view.put("next", new Cursor(state.revision(), page.get(limit - 1).name()).toString()));
+                        : view.put("next", new PageCursor(state.revision(), page.get(limit - 1).name()).toString()));
             });
         }).runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
     }
 
-    private ObjectNode view(Build build, long revision, List<Property> page, Verdict verdict) {
-        if (!verdict.isComplete()) {
+    private ObjectNode view(ApplicationBuild build, long revision, List<Property> page, CheckResult checkResult) {
+        if (!checkResult.isComplete()) {
             throw noAnswer(build);
         }
         ObjectNode view = Json.object().put("build", build.id()).put("revision", revision);
         ArrayNode list = view.putArray("properties");
         for (Property property : page) {
-            Finding finding = verdict.findings().get(property.name());
-            if (finding != null) {
-                ObjectNode entry = EffectViews.add(Views.property(property, names), finding.usage(), false)
-                        .put("effective", finding.isEffective());
-                finding.rejectedBy().forEach(
+            PropertyCheckResult propertyResult = checkResult.propertyResults().get(property.name());
+            if (propertyResult != null) {
+                ObjectNode entry = EffectViews.add(PropertyViews.property(property, names), propertyResult.usage(), false)
+                        .put("effective", propertyResult.isEffective());
+                propertyResult.rejectedBy().forEach(
                         it -> entry.withArray("rejectedBy").addObject().put("place", it.place()).put("reason", it.reason()));
                 list.add(entry);
             }
@@ -105,24 +106,24 @@ public record ApplicationReads(Node node, NameRules names) {
     }
 
     /** Call this after the other parameters were read. */
-    private Build build(Call call, String application) {
+    private ApplicationBuild build(ApiCall call, String application) {
         String id = call.get("build");
         Caller.of(call).requireReadBelow(ParsedName.withProfile(application, ""));
         call.throwIfInvalid();
-        return Members.requireMember(node).applications().builds().stream()
+        return MembershipOperations.requireMember(node).applications().builds().stream()
                 .filter(it -> it.application().equals(application) && !it.isUnknown()
                         && (id == null || it.id().equals(id)))
                 // A build of an earlier version can't answer.
                 .min(Comparator.comparing(it -> it.profiles().isEmpty()))
                 .orElseThrow(() -> Problem.notFound("No instance of " + (id == null ? "" : "this build of ")
-                        + Checks.printable(application) + " runs")
+                        + RequestChecks.printable(application) + " runs")
                         .withHint("GET /applications lists the running applications"));
     }
 
-    private Uni<FeedResponse.Checked> ask(Build build, Inquiry inquiry) {
-        FeedRequest.Check question = new FeedRequest.Check(build, inquiry.values(), inquiry);
+    private Uni<FeedResponse.Checked> ask(ApplicationBuild build, CheckRequest checkRequest) {
+        FeedRequest.Check question = new FeedRequest.Check(build, checkRequest.values(), checkRequest);
         long timeoutMillis = node.limits().request().toMillis();
-        return Responses.onWorker(() -> Members.requireMember(node).applications().ask(question, timeoutMillis))
+        return Responses.onWorker(() -> MembershipOperations.requireMember(node).applications().ask(question, timeoutMillis))
                 .map(response -> {
                     if (response instanceof FeedResponse.Checked checked) {
                         return checked;
@@ -131,9 +132,10 @@ public record ApplicationReads(Node node, NameRules names) {
                 });
     }
 
-    private static Problem noAnswer(Build build) {
+    private static Problem noAnswer(ApplicationBuild build) {
         return Problem
-                .conflict("The application " + Checks.printable(build.application()) + " has not answered. If it is busy, "
+                .conflict("The application " + RequestChecks.printable(build.application())
+                        + " has not answered. If it is busy, "
                         + "try again. If it or a node on the way has an earlier version of the extension, upgrade that");
     }
 }

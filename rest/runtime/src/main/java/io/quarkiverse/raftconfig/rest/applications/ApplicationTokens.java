@@ -24,15 +24,15 @@ import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.rest.cluster.Members;
-import io.quarkiverse.raftconfig.rest.http.Call;
-import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
+import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.Timeout;
-import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.writes.TokenRules;
 import io.quarkiverse.raftconfig.writes.TokenWriter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -42,7 +42,7 @@ import io.smallrye.mutiny.Uni;
 public record ApplicationTokens(Node node, ConfigClient client, TokenSettings settings) {
 
     /** Handles {@code {"profiles": ["staging"], "comment": "..."}}. Both fields are optional, and so is the body. */
-    public Uni<ResponseBuilder> create(Call call, String application) {
+    public Uni<ResponseBuilder> create(ApiCall call, String application) {
         Caller caller = requireOwner(call, application, node);
         boolean wantsText = call.wantsOnlyText();
         if (!wantsText) {
@@ -57,13 +57,13 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
             call.checks().throwIfInvalid();
             rules.checkOwnerLimits(caller, application, profiles);
         }
-        rules.problemsOfNewToken(application, profiles, Members.requireMember(node).applications().builds())
+        rules.problemsOfNewToken(application, profiles, MembershipOperations.requireMember(node).applications().builds())
                 .forEach(it -> call.checks().addViolation(it.name(), it.reason()));
         String comment = call.checks().comment(body);
         if (comment != null && !PropertyValueRules.isUnicode(comment)) {
             call.checks().addViolation("comment", "must be Unicode text");
         }
-        Timeout timeout = call.timeout();
+        RequestTimeout timeout = call.timeout();
         call.throwIfInvalid();
         return caller.audited("create a token of " + application,
                 created -> "create the token " + created.token().id() + " of " + application,
@@ -72,7 +72,7 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
                         : Responses.ok(view(created, call)).status(201));
     }
 
-    private static List<String> profiles(@Nullable JsonNode given, List<String> usual, Checks checks) {
+    private static List<String> profiles(@Nullable JsonNode given, List<String> usual, RequestChecks checks) {
         if (given == null || given.isNull()) {
             return usual;
         }
@@ -86,9 +86,9 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
     }
 
     /** With the secrets that the holder reads although they are not its own. */
-    private ObjectNode view(TokenWriter.Created created, Call call) {
+    private ObjectNode view(TokenWriter.Created created, ApiCall call) {
         TokenScope scope = created.token().scope();
-        ObjectNode view = Views.token(created.token()).put("token", created.text());
+        ObjectNode view = PropertyViews.token(created.token()).put("token", created.text());
         if (settings.followersPort() > 0) {
             view.put("follow", follow(call));
         }
@@ -101,17 +101,17 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
     }
 
     /** The hosts of the members, with the port of this one. A single member has no address but that of the request. */
-    private String follow(Call call) {
-        Collection<String> members = Members.requireMember(node).status().membership().addresses().values();
+    private String follow(ApiCall call) {
+        Collection<String> members = MembershipOperations.requireMember(node).status().membership().addresses().values();
         Stream<String> hosts = members.size() > 1 ? members.stream().map(it -> HostAndPort.parse(it).host())
                 : Stream.of(call.host());
         return hosts.map(host -> new HostAndPort(host, settings.followersPort()).toString()).distinct()
                 .collect(Collectors.joining(","));
     }
 
-    public Uni<ResponseBuilder> list(Call call, String application) {
+    public Uni<ResponseBuilder> list(ApiCall call, String application) {
         requireOwner(call, application, node);
-        return client.read(call.readOptions()).flatMap(state -> AllInstances.of(node).map(running -> {
+        return client.read(call.readOptions()).flatMap(state -> RunningInstances.of(node).map(running -> {
             ObjectNode view = Json.object().put("revision", state.revision());
             ArrayNode list = view.putArray("tokens");
             state.tokens().stream().filter(it -> it.scope().application().equals(application))
@@ -121,10 +121,10 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
         }));
     }
 
-    private ObjectNode view(StoredToken token, AllInstances running) {
+    private ObjectNode view(StoredToken token, RunningInstances running) {
         long instances = running.census().builds().values().stream()
                 .mapToLong(it -> it.credentials().getOrDefault(token.id(), 0L)).sum();
-        ObjectNode view = Views.token(token).put("instances", instances);
+        ObjectNode view = PropertyViews.token(token).put("instances", instances);
         // A member that has not answered may serve its holders, and a node of an earlier version does not pass their tokens on.
         boolean areAllKnown = running.missingMembers().isEmpty() && running.census().builds().entrySet().stream()
                 .filter(it -> it.getKey().isUnknown() || it.getKey().application().equals(token.scope().application()))
@@ -137,9 +137,9 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
                 : view.put("ofEarlierSecret", true);
     }
 
-    public Uni<ResponseBuilder> withdraw(Call call, String application, String id) {
+    public Uni<ResponseBuilder> withdraw(ApiCall call, String application, String id) {
         Caller caller = requireOwner(call, application, node);
-        Timeout timeout = call.timeout();
+        RequestTimeout timeout = call.timeout();
         call.throwIfInvalid();
         // Somebody may send the token in place of its id.
         if (!StoredToken.isId(id)) {
@@ -151,10 +151,10 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
                 .map(revision -> Responses.ok(Json.object().put("id", id).put("revision", revision)));
     }
 
-    static Caller requireOwner(Call call, String application, Node node) {
+    static Caller requireOwner(ApiCall call, String application, Node node) {
         Caller caller = Caller.of(call);
         caller.requireOwn(application);
-        Members.requireMember(node);
+        MembershipOperations.requireMember(node);
         call.checks().application(application);
         return caller;
     }

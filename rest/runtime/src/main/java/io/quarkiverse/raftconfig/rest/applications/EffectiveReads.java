@@ -16,7 +16,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
@@ -26,18 +26,18 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.rest.cluster.MemberAnswers;
-import io.quarkiverse.raftconfig.rest.http.Call;
-import io.quarkiverse.raftconfig.rest.http.Cursor;
+import io.quarkiverse.raftconfig.rest.cluster.MemberQueries;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.PageCursor;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
+import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
-import io.quarkiverse.raftconfig.runtime.uses.StaleValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
@@ -55,31 +55,32 @@ public final class EffectiveReads {
     private final NameRules names;
     private final UsageReporter usageReporter;
     private final PropertyUsageAnalyzer usageAnalyzer;
-    private final StaleValueFinder staleValueFinder;
+    private final OutdatedValueFinder outdatedValueFinder;
     private final LiveParts parts;
     private final OverrideResolver overrideResolver;
-    private final OtherValues others;
+    private final DeployedValueViews deployedViews;
 
-    public EffectiveReads(Node node, ConfigClient client, UsageReporter usageReporter, LiveParts parts, OtherValues others) {
+    public EffectiveReads(Node node, ConfigClient client, UsageReporter usageReporter, LiveParts parts,
+            DeployedValueViews deployedViews) {
         this.node = node;
         this.names = client.validator().names();
         this.usageReporter = usageReporter;
         this.usageAnalyzer = usageReporter.usageAnalyzer();
-        this.staleValueFinder = usageReporter.staleValueFinder();
+        this.outdatedValueFinder = usageReporter.outdatedValueFinder();
         this.parts = parts;
         this.overrideResolver = usageReporter.overrideResolver();
-        this.others = others;
+        this.deployedViews = deployedViews;
     }
 
-    public Uni<ResponseBuilder> read(Call call, String id) {
+    public Uni<ResponseBuilder> read(ApiCall call, String id) {
         String prefix = call.storedPrefix();
         int limit = call.limit();
-        Cursor cursor = call.cursor();
+        PageCursor cursor = call.cursor();
         Caller.of(call).requireReadBelow(prefix);
         call.throwIfInvalid();
         var pageRequest = new PeerRequest.Effective(node.limits().request().toMillis(), limit, prefix,
                 cursor == null ? null : cursor.after(), Caller.of(call).rights().have(Right.ADMIN));
-        return MemberAnswers.of(node, id, pageRequest, () -> Uni.createFrom().item(() -> page(pageRequest)))
+        return MemberQueries.of(node, id, pageRequest, () -> Uni.createFrom().item(() -> page(pageRequest)))
                 .map(page -> page.has("next") ? Responses.ok(page).header("Link",
                         PropertyReads.link(call, prefix, limit, page.get("next").textValue())) : Responses.ok(page));
     }
@@ -92,21 +93,21 @@ public final class EffectiveReads {
         ArrayNode declared = view.putArray("notStored");
         SortedMap<String, Property> properties = new TreeMap<>();
         state.table().page(request.prefix(), request.after(), request.limit() + 1).forEach(it -> properties.put(it.name(), it));
-        SortedSet<String> all = others.names(request.prefix(), request.after());
+        SortedSet<String> all = deployedViews.names(request.prefix(), request.after());
         all.addAll(properties.keySet());
         List<RejectedValues> rejections = parts.rejections();
         long bytes = 0;
         String last = "";
         for (String name : all) {
             if (stored.size() + declared.size() == request.limit() || bytes > PAGE_BYTES) {
-                return withOldValues(view, request, last).put("next", new Cursor(state.revision(), last).toString());
+                return withOldValues(view, request, last).put("next", new PageCursor(state.revision(), last).toString());
             }
             Property property = properties.get(name);
             if (property != null) {
                 stored.add(view(property, request.environment(), rejections));
                 bytes += PublishedState.sizeBytes(property);
             } else {
-                ObjectNode other = others.view(name, request.environment());
+                ObjectNode other = deployedViews.view(name, request.environment());
                 addRejections(other, name, rejections);
                 declared.add(other);
                 bytes += name.length() + other.path("value").asText().length();
@@ -125,7 +126,7 @@ public final class EffectiveReads {
         String after = request.after();
         Predicate<String> isOnPage = name -> name.startsWith(request.prefix()) && (after == null || name.compareTo(after) > 0)
                 && (last == null || name.compareTo(last) <= 0);
-        SortedMap<String, SortedSet<String>> own = staleValueFinder.find(isOnPage);
+        SortedMap<String, SortedSet<String>> own = outdatedValueFinder.find(isOnPage);
         SortedMap<String, Long> ofFollowers = node.followers().outdated().byName();
         ArrayNode list = view.put("followers", node.followers().total().followers()).putArray("restartPending");
         Stream.concat(own.keySet().stream(), ofFollowers.keySet().stream().filter(isOnPage)).sorted().distinct()
@@ -143,13 +144,13 @@ public final class EffectiveReads {
         boolean tried = overrideResolver.isTried(name);
         boolean effective = !tried && overrideResolver.sees(property, winner);
         ObjectNode view = EffectViews
-                .add(Views.property(property, names), usageReporter.of(name), usageAnalyzer.isOfInactiveProfile(name))
+                .add(PropertyViews.property(property, names), usageReporter.of(name), usageAnalyzer.isOfInactiveProfile(name))
                 .put("effective", effective)
                 .put("protected", names.isProtected(name));
         if (effective && addRejections(view, name, rejections)) {
             view.put("effective", false);
         }
-        if (view.has("ignoredBy") && usageAnalyzer.effect(name) == Effect.UNUSED) {
+        if (view.has("ignoredBy") && usageAnalyzer.effect(name) == ChangeEffect.UNUSED) {
             view.put("effective", false);
         }
         if (tried) {
@@ -158,10 +159,10 @@ public final class EffectiveReads {
         if (tried || effective || winner.source() == null) {
             // No source overrides it: the application does not use it because its name is protected or has another profile.
             view.putNull("shadowedBy");
-            others.addDeployed(view, ParsedName.of(name).withoutProfile(), environment);
+            deployedViews.addDeployed(view, ParsedName.of(name).withoutProfile(), environment);
         } else {
-            Views.addShadow(view, winner);
-            others.add((ObjectNode) view.get("shadowedBy"), ParsedName.of(winner.name()).withoutProfile(), environment);
+            PropertyViews.addShadow(view, winner);
+            deployedViews.add((ObjectNode) view.get("shadowedBy"), ParsedName.of(winner.name()).withoutProfile(), environment);
         }
         return view;
     }

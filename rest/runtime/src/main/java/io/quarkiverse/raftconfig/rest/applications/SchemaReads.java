@@ -5,28 +5,28 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Description;
+import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
 import io.quarkiverse.raftconfig.rest.access.Caller;
-import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.ReasonViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.runtime.schema.ConstraintDetails;
-import io.quarkiverse.raftconfig.runtime.schema.DeclaredValues;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.smallrye.mutiny.Uni;
 
 /** Lists what a build of an application declares: which values are allowed, and which class declares them. */
-public record SchemaReads(UsageReporter usageReporter, DeclaredValues values) {
+public record SchemaReads(UsageReporter usageReporter, DeclaredValueValidator values) {
     /** Of the application on this node. */
-    public Uni<ResponseBuilder> read(Call call) {
+    public Uni<ResponseBuilder> read(ApiCall call) {
         Caller.of(call).requireAny();
         call.throwIfInvalid();
         return Uni.createFrom().item(Responses.ok(view(usageReporter.schema().fingerprint(), usageReporter.describe(values))));
     }
 
-    static ObjectNode view(String fingerprint, Description description) {
+    static ObjectNode view(String fingerprint, SchemaDescription description) {
         ObjectNode view = Json.object().put("fingerprint", fingerprint);
         ArrayNode declarations = view.putArray("declarations");
         description.declarations().forEach(it -> add(declarations.addObject(), it));
@@ -36,7 +36,7 @@ public record SchemaReads(UsageReporter usageReporter, DeclaredValues values) {
         return view;
     }
 
-    private static void add(ObjectNode view, Description.Declared declared) {
+    private static void add(ObjectNode view, SchemaDescription.Declared declared) {
         view.put("name", declared.name())
                 .put("type", declared.type())
                 .put("allowed", declared.allowed())

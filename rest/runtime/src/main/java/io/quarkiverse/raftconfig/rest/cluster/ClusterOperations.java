@@ -11,11 +11,11 @@ import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rest.access.Caller;
-import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.Timeout;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -30,10 +30,10 @@ public final class ClusterOperations {
     }
 
     /** Handles {@code {"to": "b"}} on any node. Completes when node b leads. */
-    public Uni<ResponseBuilder> transferLeadership(Call call) {
+    public Uni<ResponseBuilder> transferLeadership(ApiCall call) {
         Caller.of(call).requireAdmin();
-        MemberNode member = Members.requireMember(node);
-        Timeout timeout = call.timeout();
+        MemberNode member = MembershipOperations.requireMember(node);
+        RequestTimeout timeout = call.timeout();
         NodeId to = node(call, "to");
         return Caller.of(call).audited("transfer the leadership to " + to, Uni.createFrom()
                 .item(() -> voter(to, member.status()))
@@ -47,29 +47,29 @@ public final class ClusterOperations {
     }
 
     /** Handles {@code {"nodeId": "b"}} on any node. */
-    public Uni<ResponseBuilder> takeSnapshot(Call call) {
+    public Uni<ResponseBuilder> takeSnapshot(ApiCall call) {
         Caller.of(call).requireAdmin();
-        Timeout timeout = call.timeout();
+        RequestTimeout timeout = call.timeout();
         NodeId named = node(call, "nodeId");
-        if (!Members.requireMember(node).status().membership().names(named)) {
+        if (!MembershipOperations.requireMember(node).status().membership().names(named)) {
             throw Problem.conflict("There is no member " + named + ". This is node " + node.status().identity().nodeId());
         }
         return Caller.of(call).audited("take a snapshot of " + named, Uni.createFrom().deferred(
-                () -> MemberAnswers.of(node, named.value(), new PeerRequest.TakeSnapshot(timeout.leftMillis()),
+                () -> MemberQueries.of(node, named.value(), new PeerRequest.TakeSnapshot(timeout.leftMillis()),
                         () -> takeSnapshot(timeout.leftMillis())))
                 .map(Responses::ok));
     }
 
     /** Takes one of this node. */
     public Uni<ObjectNode> takeSnapshot(long timeoutMillis) {
-        MemberNode member = Members.requireMember(node);
+        MemberNode member = MembershipOperations.requireMember(node);
         return Responses.onWorker(() -> member.takeSnapshot(timeoutMillis))
                 .map(last -> Json.object().put("nodeId", node.status().identity().nodeId().value())
                         .put("snapshotIndex", last.index()).put("snapshotTerm", last.term()));
     }
 
     /** Handles {@code {"level": 5}} on any node. */
-    public Uni<ResponseBuilder> raiseFeatureLevel(Call call) {
+    public Uni<ResponseBuilder> raiseFeatureLevel(ApiCall call) {
         Caller.of(call).requireAdmin();
         ObjectNode body = call.json();
         call.checks().knownFields(body, "", "level");
@@ -78,9 +78,9 @@ public final class ClusterOperations {
         if (level < 1) {
             call.checks().addViolation("level", "must be a whole number of at least 1");
         }
-        Timeout timeout = call.timeout();
+        RequestTimeout timeout = call.timeout();
         call.throwIfInvalid();
-        MemberNode member = Members.requireMember(node);
+        MemberNode member = MembershipOperations.requireMember(node);
         return Caller.of(call).audited("raise the feature level to " + level, Responses
                 .onWorker(() -> member.askLeader(new PeerRequest.RaiseFeatureLevel(timeout.leftMillis(), level)))
                 .map(done -> {
@@ -93,11 +93,11 @@ public final class ClusterOperations {
     }
 
     /** Handles {@code {}} on any node. */
-    public Uni<ResponseBuilder> encryptSecrets(Call call) {
+    public Uni<ResponseBuilder> encryptSecrets(ApiCall call) {
         Caller.of(call).requireAdmin();
         call.checks().knownFields(call.json(), "");
         boolean acceptsUnreadable = call.oneOf("unreadable", "accept") != null;
-        Timeout timeout = call.timeout();
+        RequestTimeout timeout = call.timeout();
         call.throwIfInvalid();
         return Caller.of(call)
                 .audited("encrypt the stored secrets",
@@ -106,7 +106,7 @@ public final class ClusterOperations {
     }
 
     /** Reads a body that names one node in {@code field}, so that the operation can't affect another node by mistake. */
-    private static NodeId node(Call call, String field) {
+    private static NodeId node(ApiCall call, String field) {
         ObjectNode body = call.json();
         call.checks().knownFields(body, "", field);
         String name = call.checks().nodeId(field, body.path(field).asText());

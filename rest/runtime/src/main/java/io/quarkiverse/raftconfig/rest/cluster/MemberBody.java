@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
-import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
 /** A wanted member. Without annotations of Bean Validation: reading them would take a tenth of a second at each start. */
 record MemberBody(String id, WantedMember wanted) {
@@ -21,7 +21,7 @@ record MemberBody(String id, WantedMember wanted) {
     private static final Pattern ADDRESS = Pattern.compile("([A-Za-z0-9._%-]{1,253}|\\[[A-Za-z0-9._%:-]{1,64}]):" + PORT);
 
     /** Reads all wanted members. */
-    static List<MemberBody> readAll(ObjectNode json, Checks checks) {
+    static List<MemberBody> readAll(ObjectNode json, RequestChecks checks) {
         checks.knownFields(json, "", "members");
         List<MemberBody> members = new ArrayList<>();
         if (json.get("members") instanceof ArrayNode list) {
@@ -30,7 +30,7 @@ record MemberBody(String id, WantedMember wanted) {
         Set<String> ids = new HashSet<>();
         for (MemberBody member : members) {
             if (!ids.add(member.id())) {
-                checks.addViolation("members", "must not have node " + Checks.printable(member.id()) + " twice");
+                checks.addViolation("members", "must not have node " + RequestChecks.printable(member.id()) + " twice");
             }
         }
         if (members.isEmpty() || members.size() > MEMBERS_MAX) {
@@ -42,7 +42,7 @@ record MemberBody(String id, WantedMember wanted) {
     }
 
     /** @param path of {@code node} in the body; empty for the body itself */
-    static MemberBody read(JsonNode node, String path, Checks checks) {
+    static MemberBody read(JsonNode node, String path, RequestChecks checks) {
         if (!(node instanceof ObjectNode object)) {
             checks.addViolation(path, "must be a JSON object");
             return new MemberBody("", new WantedMember(null, true));

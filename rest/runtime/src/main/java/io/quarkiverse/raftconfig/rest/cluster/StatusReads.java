@@ -30,12 +30,12 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.rest.access.Caller;
-import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.LiveParts;
-import io.quarkiverse.raftconfig.runtime.uses.StaleValueFinder;
+import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -45,7 +45,7 @@ public final class StatusReads {
 
     private final Node node;
     private final Schema schema;
-    private final StaleValueFinder staleValueFinder;
+    private final OutdatedValueFinder outdatedValueFinder;
     private final LiveParts parts;
     private final SecretEncryption encryption;
     private final long stateBytesMax;
@@ -53,13 +53,13 @@ public final class StatusReads {
     private final DiskSpace disk;
     private final ConsoleSettings settings;
 
-    public StatusReads(Node node, Schema schema, StaleValueFinder staleValueFinder, LiveParts parts, ConfigClient client,
+    public StatusReads(Node node, Schema schema, OutdatedValueFinder outdatedValueFinder, LiveParts parts, ConfigClient client,
             ExtensionVersion version,
             DiskSpace disk, ConsoleSettings settings) {
         this.node = node;
         this.schema = schema;
         this.encryption = client.validator().encryption();
-        this.staleValueFinder = staleValueFinder;
+        this.outdatedValueFinder = outdatedValueFinder;
         this.parts = parts;
         this.stateBytesMax = client.validator().limits().store().bytes();
         this.version = version;
@@ -67,15 +67,15 @@ public final class StatusReads {
         this.settings = settings;
     }
 
-    public Uni<ResponseBuilder> read(Call call) {
+    public Uni<ResponseBuilder> read(ApiCall call) {
         Caller.of(call).requireAny();
         return view().map(Responses::ok);
     }
 
     /** @param id of the member whose status is shown */
-    public Uni<ResponseBuilder> read(Call call, String id) {
+    public Uni<ResponseBuilder> read(ApiCall call, String id) {
         Caller.of(call).requireAny();
-        return MemberAnswers.of(node, id, new PeerRequest.Status(node.limits().statusMillis()), this::view)
+        return MemberQueries.of(node, id, new PeerRequest.Status(node.limits().statusMillis()), this::view)
                 .map(Responses::ok);
     }
 
@@ -105,7 +105,7 @@ public final class StatusReads {
                 .put("version", version.text())
                 .put("featureLevel", status.featureLevel())
                 .put("schema", schema.fingerprint())
-                .put("restartPending", staleValueFinder.find(name -> true).size())
+                .put("restartPending", outdatedValueFinder.find(name -> true).size())
                 .put("caughtUp", status.caughtUp())
                 .put("reachableVoters", 0)
                 .put("stopping", status.stopping())

@@ -1,5 +1,6 @@
 /**
- * The status of nodes, and operations on the cluster and its members. Start at {@link Members} and {@link StatusReads}.
+ * The status of nodes, and operations on the cluster and its members. Start at {@link MembershipOperations} and
+ * {@link StatusReads}.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.rest.cluster;

@@ -79,14 +79,14 @@ final class ConfigMap {
     }
 
     /** Adds the properties of a file in the data. Returns false if the entry is a property itself. */
-    static boolean readFile(String name, @Nullable String text, FileValues values) {
+    static boolean readFile(String name, @Nullable String text, FileValueCollector values) {
         Matcher file = FILE.matcher(name);
         if (text == null || !file.matches()) {
             return false;
         }
         String profile = file.group(1);
         FileFormat format = FileFormat.of(file.group(2).equals("yml") ? "yaml" : file.group(2));
-        FileValues fileValues = values.ofSameSize();
+        FileValueCollector fileValues = values.ofSameSize();
         format.read(text, fileValues);
         fileValues.byName()
                 .forEach((property, value) -> values.add(profile == null ? property : ParsedName.withProfile(profile, property),

@@ -55,13 +55,13 @@ public enum FileFormat {
      * @param bytesMax of all names and values
      * @throws Problem if the text is not valid in this format, or too large
      */
-    public FileValues read(String text, long bytesMax) {
-        FileValues values = new FileValues(bytesMax);
+    public FileValueCollector read(String text, long bytesMax) {
+        FileValueCollector values = new FileValueCollector(bytesMax);
         read(text, values);
         return values;
     }
 
-    void read(String text, FileValues values) {
+    void read(String text, FileValueCollector values) {
         switch (this) {
             case PROPERTIES -> JavaProperties.read(text, values);
             case JSON -> JsonFile.read(text, values);

@@ -16,9 +16,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
-import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
 /**
  * A flagd file. Its flags share evaluators and metadata, but a stored flag depends on no other property (ADR 0106). So an
@@ -73,14 +73,14 @@ public final class FlagdFile {
      *
      * @param stored the export of the store
      */
-    public FileValues values(FlagdFile stored, long bytesMax) {
+    public FileValueCollector values(FlagdFile stored, long bytesMax) {
         if (!root.path("flags").isContainerNode()
                 || !root.propertyStream().allMatch(it -> FIELDS.contains(it.getKey()) || it.getKey().startsWith("x-"))) {
             throw Problem.invalid("body",
                     "is not a flagd file. It must have flags, and can have " + EVALUATORS + ", " + METADATA
                             + " and keys that begin with x-");
         }
-        FileValues values = new FileValues(bytesMax);
+        FileValueCollector values = new FileValueCollector(bytesMax);
         flags().properties().forEach(entry -> {
             Property origin = stored.origins.get(entry.getKey());
             ObjectNode flag = whole(entry.getKey(), entry.getValue());
@@ -124,7 +124,7 @@ public final class FlagdFile {
     /** With the metadata of the file, and the evaluators that the flag uses. */
     private ObjectNode whole(String key, JsonNode written) {
         if (!isFlag(written)) {
-            throw Problem.invalid(Checks.printable(FeatureFlags.PREFIX + key), "must have a state and variants");
+            throw Problem.invalid(RequestChecks.printable(FeatureFlags.PREFIX + key), "must have a state and variants");
         }
         ObjectNode flag = written.deepCopy();
         root.path(METADATA).properties().forEach(it -> objectIn(flag, METADATA).putIfAbsent(it.getKey(), it.getValue()));

@@ -45,7 +45,7 @@ final class JavaProperties {
         }
     }
 
-    static void read(String text, FileValues values) {
+    static void read(String text, FileValueCollector values) {
         DOCUMENT.splitAsStream(text).forEach(document -> {
             readDocument(document, values);
             HIDDEN.matcher(document).results().forEach(it -> values.add(it.group(1), null));
@@ -53,7 +53,7 @@ final class JavaProperties {
         });
     }
 
-    private static void readDocument(String text, FileValues values) {
+    private static void readDocument(String text, FileValueCollector values) {
         Properties strict = new Properties() {
             private static final long serialVersionUID = 1L;
 

@@ -27,18 +27,18 @@ import io.quarkiverse.raftconfig.rest.http.Json;
  * Reads and writes JSON files. Dollars are not escaped, because Quarkus does not read such files. Numbers are kept as written.
  */
 final class JsonFile {
-    private final FileValues values;
+    private final FileValueCollector values;
     private long nodes;
 
-    private JsonFile(FileValues values) {
+    private JsonFile(FileValueCollector values) {
         this.values = values;
     }
 
-    static void read(String text, FileValues values) {
+    static void read(String text, FileValueCollector values) {
         new TreeReader(values, UnaryOperator.identity()).read(parse(text, values));
     }
 
-    static Node parse(String text, FileValues limits) {
+    static Node parse(String text, FileValueCollector limits) {
         return Json.readObject(text, new JsonFile(limits)::node);
     }
 

@@ -41,16 +41,16 @@ final class JsonTree {
     private static final List<Tag> TEXTS = List.of(Tag.STR, Tag.BOOL, Tag.TIMESTAMP);
 
     /** Aliases can make a small file very large. */
-    private final FileValues limits;
+    private final FileValueCollector limits;
     private long characters;
 
-    private JsonTree(FileValues limits) {
+    private JsonTree(FileValueCollector limits) {
         this.limits = limits;
     }
 
     /** @throws Problem if {@code text} is not one object, or is too large */
     static ObjectNode read(String text, boolean isJson, long bytesMax) {
-        FileValues limits = new FileValues(bytesMax);
+        FileValueCollector limits = new FileValueCollector(bytesMax);
         List<Node> documents = isJson ? List.of(JsonFile.parse(text, limits)) : YamlFile.parse(text, limits);
         if (documents.size() != 1 || !(documents.get(0) instanceof MappingNode root)) {
             throw Problem.invalid("body", "must be one document with a mapping");

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
 /**
  * The documents of one file. In a file of Spring Boot, a document can be for some profiles only. Its values must not reach the
@@ -89,7 +89,7 @@ final class SpringDocuments {
             String own = ParsedName.of(name).profile();
             if (own != null) {
                 if (!OR.splitAsStream(own).map(String::strip).allMatch(profiles::contains)) {
-                    throw Problem.invalid(Checks.printable(name),
+                    throw Problem.invalid(RequestChecks.printable(name),
                             "has a profile that its document does not have. Move it to a document without a condition");
                 }
                 OR.splitAsStream(own)
@@ -138,7 +138,8 @@ final class SpringDocuments {
     }
 
     private static Problem unsupported(String name) {
-        return Problem.invalid(Checks.printable(name), "is a condition that the store can't keep. Only a list of profiles "
-                + "is possible, such as dev,test. List them, or remove the document from the file");
+        return Problem.invalid(RequestChecks.printable(name),
+                "is a condition that the store can't keep. Only a list of profiles "
+                        + "is possible, such as dev,test. List them, or remove the document from the file");
     }
 }

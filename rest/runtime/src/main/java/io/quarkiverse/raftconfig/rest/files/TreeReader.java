@@ -18,8 +18,8 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
 /**
  * Reads the properties of a YAML or JSON file from its tree of nodes. The name of a property is the path to its value:
@@ -35,11 +35,11 @@ final class TreeReader {
     private static final Set<Tag> TAGS = Set.of(Tag.STR, Tag.BOOL, Tag.INT, Tag.FLOAT, Tag.TIMESTAMP, Tag.NULL, Tag.MAP,
             Tag.SEQ);
 
-    private final FileValues values;
+    private final FileValueCollector values;
     private final UnaryOperator<String> unescape;
 
     /** @param unescape returns the value for a text in the file */
-    TreeReader(FileValues values, UnaryOperator<String> unescape) {
+    TreeReader(FileValueCollector values, UnaryOperator<String> unescape) {
         this.values = values;
         this.unescape = unescape;
     }
@@ -68,12 +68,12 @@ final class TreeReader {
     private void readConfigMaps(Map<@Nullable String, Node> list) {
         Map<String, String> found = new HashMap<>();
         for (MappingNode data : ConfigMap.dataOfItems(list, item -> members(item, 1))) {
-            FileValues itemValues = values.ofSameSize();
+            FileValueCollector itemValues = values.ofSameSize();
             members(data, 2).forEach(new TreeReader(itemValues, unescape)::readEntry);
             itemValues.endDocument();
             itemValues.byName().forEach((name, value) -> {
                 if (value != null && !value.equals(found.computeIfAbsent(name, first -> value))) {
-                    throw Problem.invalid(Checks.printable(name),
+                    throw Problem.invalid(RequestChecks.printable(name),
                             "has different values in two ConfigMaps. Import them one by one");
                 }
                 values.add(name, value);
@@ -92,7 +92,7 @@ final class TreeReader {
     private void read(String name, Node node, int depth) {
         values.count();
         if (!TAGS.contains(node.getTag())) {
-            throw Problem.invalid(Checks.printable(name),
+            throw Problem.invalid(RequestChecks.printable(name),
                     "has an unsupported YAML tag; expected a text, a number, a list or a mapping");
         } else if (node instanceof ScalarNode scalar) {
             String text = text(scalar);
@@ -170,7 +170,7 @@ final class TreeReader {
     /** Every name below a long name repeats it, so its length is checked before reading what is below it. */
     private static void requireAllowed(String name, int depth) {
         if (name.length() > PropertyName.BYTES_MAX) {
-            throw Problem.invalid(Checks.printable(name), "must have at most " + PropertyName.BYTES_MAX + " bytes");
+            throw Problem.invalid(RequestChecks.printable(name), "must have at most " + PropertyName.BYTES_MAX + " bytes");
         } else if (depth > DEPTH_MAX) {
             throw Problem.invalid("body",
                     "must have at most " + DEPTH_MAX + " levels. Check for an alias that refers to a mapping around it");

@@ -39,13 +39,13 @@ final class YamlFile {
     private YamlFile() {
     }
 
-    static void read(String text, FileValues values) {
+    static void read(String text, FileValueCollector values) {
         TreeReader reader = new TreeReader(values, isOfFirstVersion(text) ? UnaryOperator.identity() : DollarEscapes::unescape);
         parse(text, values).forEach(reader::read);
     }
 
     /** @return the documents of the file */
-    static List<Node> parse(String text, FileValues limits) {
+    static List<Node> parse(String text, FileValueCollector limits) {
         if (text.lines().anyMatch(line -> line.length() > LINE_MAX)) {
             throw Problem.tooLarge("A line of the YAML file has more than " + LINE_MAX
                     + " characters. Break the line, or send the file as JSON");
@@ -87,7 +87,7 @@ final class YamlFile {
     }
 
     /** A single letter in the file can become a node of hundreds of bytes, so they are counted before any is created. */
-    private static void requireFewNodes(Iterable<Event> events, FileValues values) {
+    private static void requireFewNodes(Iterable<Event> events, FileValueCollector values) {
         long nodes = 0;
         for (Event event : events) {
             if (event instanceof NodeEvent) {

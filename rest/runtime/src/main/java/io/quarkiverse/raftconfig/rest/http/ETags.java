@@ -38,7 +38,7 @@ public final class ETags {
      * @param expected added as a violation if it has something else
      * @return null if the header is missing or invalid
      */
-    public static @Nullable Long newest(@Nullable String header, Checks checks, String expected) {
+    public static @Nullable Long newest(@Nullable String header, RequestChecks checks, String expected) {
         if (header == null) {
             return null;
         }

@@ -31,11 +31,11 @@ final class LargeResponses {
 
     private final Semaphore permits = new Semaphore(AT_ONCE);
     private final Function<ResponseBuilder, Response> withHeaders;
-    private final WatchTimes times;
+    private final StreamIntervals intervals;
 
-    LargeResponses(Function<ResponseBuilder, Response> withHeaders, WatchTimes times) {
+    LargeResponses(Function<ResponseBuilder, Response> withHeaders, StreamIntervals intervals) {
         this.withHeaders = withHeaders;
-        this.times = times;
+        this.intervals = intervals;
     }
 
     /** Sends a body of bytes. Completes when it is sent; Quarkus REST then ends the response. Fails if nothing was sent. */
@@ -65,7 +65,7 @@ final class LargeResponses {
         byte[] bytes = (byte[]) whole.getEntity();
         whole.getStringHeaders().forEach((String name, List<String> values) -> response.putHeader(name, values));
         response.putHeader("Content-Length", String.valueOf(bytes.length));
-        return Uni.createFrom().completionStage(new Writing(request, bytes).begin(times)).map(ended -> Response.ok());
+        return Uni.createFrom().completionStage(new Writing(request, bytes).begin(intervals)).map(ended -> Response.ok());
     }
 
     /** Writes one body, on the event loop of the connection. */
@@ -84,8 +84,8 @@ final class LargeResponses {
             this.bytes = bytes;
         }
 
-        CompletionStage<Void> begin(WatchTimes times) {
-            long timer = request.vertx().setPeriodic(times.stuck().toMillis(), id -> closeIfStuck());
+        CompletionStage<Void> begin(StreamIntervals intervals) {
+            long timer = request.vertx().setPeriodic(intervals.stuck().toMillis(), id -> closeIfStuck());
             request.addEndHandler(ended -> end.complete(null));
             // Vert.x can call the drain handler during a write.
             response.drainHandler(drained -> request.vertx().runOnContext(later -> write()));

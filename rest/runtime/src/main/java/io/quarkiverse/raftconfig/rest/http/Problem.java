@@ -212,7 +212,7 @@ public final class Problem extends RuntimeException {
             return conflict(text(failure));
         } else if (failure instanceof ChangedByOthers changed) {
             Problem problem = conflict(text(failure));
-            Views.addDrift(problem.body, changed.drift());
+            PropertyViews.addDrift(problem.body, changed.drift());
             return problem;
         } else if (failure instanceof RejectedWrite rejected) {
             return switch (rejected.reason()) {

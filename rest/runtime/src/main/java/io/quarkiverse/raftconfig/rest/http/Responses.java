@@ -30,9 +30,9 @@ public final class Responses {
     private record DateHeader(long second, String text) {
     }
 
-    public Responses(Node node, WatchTimes times) {
+    public Responses(Node node, StreamIntervals intervals) {
         this.node = node;
-        this.large = new LargeResponses(this::withHeaders, times);
+        this.large = new LargeResponses(this::withHeaders, intervals);
     }
 
     public static ResponseBuilder ok(ObjectNode view) {

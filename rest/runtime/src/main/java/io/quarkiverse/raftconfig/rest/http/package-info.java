@@ -1,6 +1,6 @@
 /**
  * What every operation of the API uses to read its request and to build its response. Nothing here knows a route or a right.
- * Start at {@link Call} and {@link Responses}.
+ * Start at {@link ApiCall} and {@link Responses}.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.rest.http;

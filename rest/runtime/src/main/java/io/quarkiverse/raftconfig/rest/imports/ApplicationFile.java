@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
@@ -39,7 +39,7 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
     private static final List<String> DEFAULT_PROFILES = List.of("prod");
     private static final String PARENT = "quarkus.config.profile.parent";
 
-    static ApplicationFile ofExport(Call call) {
+    static ApplicationFile ofExport(ApiCall call) {
         String application = call.get("application");
         if (application != null && !PropertyName.isApplication(application)) {
             call.checks().addViolation("application", "must be " + PropertyName.APPLICATION_FORM);
@@ -47,7 +47,7 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
         return new ApplicationFile(application, DEFAULT_PROFILES, false);
     }
 
-    static ApplicationFile ofImport(Call call) {
+    static ApplicationFile ofImport(ApiCall call) {
         ApplicationFile file = ofExport(call);
         if (file.application != null && PropertyName.isStandardProfile(file.application)) {
             call.checks().addViolation("application", file.isOnlyProfileOf("all"));
@@ -73,7 +73,7 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
      * @param running the builds of the application. Their profiles are not mistyped, nor are those that all applications have
      */
     @Nullable
-    String missingProfile(Set<String> names, List<Build> running) {
+    String missingProfile(Set<String> names, List<ApplicationBuild> running) {
         Set<String> inFile = names.stream().flatMap(it -> Stream.ofNullable(ParsedName.of(it).profile()))
                 .filter(it -> !it.equals(application)).collect(Collectors.toSet());
         return !namesProfiles || inFile.isEmpty() ? null
@@ -83,13 +83,13 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
     }
 
     /** The builds among {@code all} that read the properties of the application. */
-    List<Build> running(Collection<Build> all) {
+    List<ApplicationBuild> running(Collection<ApplicationBuild> all) {
         return all.stream().filter(build -> application != null && build.profiles().contains(application)).toList();
     }
 
     /** @param running the builds that read the properties of the application */
-    void requireOneApplication(List<Build> running) {
-        Set<String> readers = running.stream().map(Build::application).collect(Collectors.toSet());
+    void requireOneApplication(List<ApplicationBuild> running) {
+        Set<String> readers = running.stream().map(ApplicationBuild::application).collect(Collectors.toSet());
         if (readers.size() > 1 && !readers.contains(application)) {
             throw Problem.invalid("application", isOnlyProfileOf("several"));
         }
@@ -101,7 +101,7 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
     }
 
     /** The same file, as {@code build} reads it. */
-    ApplicationFile asReadBy(Build build) {
+    ApplicationFile asReadBy(ApplicationBuild build) {
         List<String> active = new ArrayList<>(build.profiles());
         active.remove(application);
         Collections.reverse(active);

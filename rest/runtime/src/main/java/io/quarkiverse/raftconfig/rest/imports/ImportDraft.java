@@ -19,8 +19,8 @@ import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.ReasonViews;
-import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.writes.DriftSearch;
@@ -41,7 +41,7 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
  * @param confirmed as in {@link ImportSourceMarks.Marked}
  * @param drift that the import keeps, skips or overwrites. The write finds any other drift, and is rejected
  */
-record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges found, List<Change> confirmed,
+record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff diff, List<Change> confirmed,
         @Nullable String comment, List<ImportDrift> drift, List<String> missingSecrets) {
 
     /**
@@ -53,8 +53,8 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
         ImportOptions options = file.options();
         WriteValidator validator = client.validator();
         // As in an export, so temporary values count as different only if the file changes what stays after them.
-        ConfigTable table = state.lastingAt(revision);
-        FileSecrets secrets = new FileSecrets(table, validator.names(), file.values());
+        ConfigTable table = state.permanentAt(revision);
+        ImportedSecrets secrets = new ImportedSecrets(table, validator.names(), file.values());
         ImportSource source = options.source();
         ImportSourceMarks marks = source == null ? null
                 : new ImportSourceMarks(source, state.asOf(revision), validator.names());
@@ -70,7 +70,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
             CodedReason ofFlag = replacesOther ? ReasonCode.NOT_A_FLAG.of() : flags.problem(it);
             return ofFlag != null ? ofFlag : rejected.getOrDefault(it.name(), untried.apply(it));
         };
-        FileChanges possible = FileChanges.of(file, table, validator, obstacle, differences -> {
+        ImportDiff possible = ImportDiff.of(file, table, validator, obstacle, differences -> {
             if (marks != null && !overwrites) {
                 // The caller can't change the others, and may have no right to read who has.
                 kept.addAll(new DriftSearch(marks).overwrittenBy(
@@ -78,25 +78,25 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
             }
             return options.keepsDrift() ? kept.stream().map(ImportDrift::name).collect(Collectors.toSet()) : Set.of();
         });
-        FileChanges found = options.skipsRefused() ? possible.withoutHalves(client, usageAnalyzer) : possible;
-        found.requireValues(file, secrets);
-        List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), found.changes(),
+        ImportDiff diff = options.skipsRefused() ? possible.withoutHalves(client, usageAnalyzer) : possible;
+        diff.requireValues(file, secrets);
+        List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), diff.changes(),
                 validator);
         if (marks == null) {
-            return new ImportDraft(file, table, found, List.of(), file.request().comment(), List.of(), missing);
+            return new ImportDraft(file, table, diff, List.of(), file.request().comment(), List.of(), missing);
         }
         // An import also keeps the drift of a property that it skips, and the next import must find it again.
-        Set<String> written = found.changes().stream().map(Change::name).collect(Collectors.toSet());
+        Set<String> written = diff.changes().stream().map(Change::name).collect(Collectors.toSet());
         kept.removeIf(it -> written.contains(it.name()));
-        ImportSourceMarks.Marked marked = marks.mark(found.changes(), sameValues(file, secrets, validator), kept,
+        ImportSourceMarks.Marked marked = marks.mark(diff.changes(), sameValues(file, secrets, validator), kept,
                 file.request().comment());
-        return new ImportDraft(file, table, found, marked.confirmed(), marked.comment(),
-                overwrites ? new DriftSearch(marks).overwrittenBy(found.changes()) : kept, missing);
+        return new ImportDraft(file, table, diff, marked.confirmed(), marked.comment(),
+                overwrites ? new DriftSearch(marks).overwrittenBy(diff.changes()) : kept, missing);
     }
 
     /** For a repeated import without the properties from before, so that the whole file counts as different. */
     static ImportDraft ofWholeFile(PropertyFiles.Import file, ConfigTable empty, WriteValidator validator) {
-        return new ImportDraft(file, empty, FileChanges.of(file, empty, validator, change -> null, differences -> Set.of()),
+        return new ImportDraft(file, empty, ImportDiff.of(file, empty, validator, change -> null, differences -> Set.of()),
                 List.of(), null, List.of(), List.of());
     }
 
@@ -110,7 +110,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
     }
 
     /** The values of the file that the store has already, and that could be written again. */
-    private static List<Change> sameValues(PropertyFiles.Import file, FileSecrets secrets, WriteValidator validator) {
+    private static List<Change> sameValues(PropertyFiles.Import file, ImportedSecrets secrets, WriteValidator validator) {
         return file.values().entrySet().stream().map(it -> new Change(it.getKey(), it.getValue(), Expectation.none()))
                 .filter(it -> file.options().covers(it.name()) && !secrets.isSecret(it.name())
                         && secrets.now().get(it.name()).filter(stored -> stored.value().equals(it.value())).isPresent()
@@ -120,18 +120,18 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, FileChanges fo
 
     Write write() {
         WriteRequest request = file.request();
-        List<Change> all = Stream.concat(found.changes().stream(), confirmed.stream()).toList();
+        List<Change> all = Stream.concat(diff.changes().stream(), confirmed.stream()).toList();
         return request.write(ImportWrite.KIND, request.transaction(comment, all).expecting(before.revision()))
                 .withImportLimits(file.options().limits());
     }
 
     ObjectNode addTo(ObjectNode view) {
-        if (file.options().skipsRefused() || !found.skipped().isEmpty()) {
+        if (file.options().skipsRefused() || !diff.skipped().isEmpty()) {
             ArrayNode skipped = view.putArray("skipped");
-            found.skipped().forEach(it -> ReasonViews.add(skipped.addObject().put("name", it.name()), "reason", it.reason()));
+            diff.skipped().forEach(it -> ReasonViews.add(skipped.addObject().put("name", it.name()), "reason", it.reason()));
         }
         if (file.options().source() != null) {
-            Views.addDrift(view, drift);
+            PropertyViews.addDrift(view, drift);
             confirmed.stream().map(Change::name).forEach(view.putArray("confirmed")::add);
         }
         if (!missingSecrets.isEmpty()) {

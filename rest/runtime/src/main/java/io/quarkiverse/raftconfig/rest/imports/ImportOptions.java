@@ -10,8 +10,8 @@ import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
-import io.quarkiverse.raftconfig.rest.http.Call;
-import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.writes.ImportLimits;
 import io.quarkiverse.raftconfig.writes.ImportSource;
@@ -38,7 +38,7 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
     /** Leaves room for the mark of the source, and for the words of an exemption. */
     private static final int COMMENT_LENGTH_MAX = 600;
 
-    static ImportOptions of(Call call, WriteRequest request, boolean isOfFlags) {
+    static ImportOptions of(ApiCall call, WriteRequest request, boolean isOfFlags) {
         ApplicationFile application = ApplicationFile.ofImport(call);
         String prefix = application.stored(PropertyFiles.prefix(call, isOfFlags));
         String drift = call.oneOf("drift", "reject", "keep", "overwrite");
@@ -53,8 +53,8 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
                 call.oneOf("logLevels", "keep") != null, source, "keep".equals(drift), limits);
     }
 
-    private static @Nullable ImportSource source(Call call, WriteRequest request, String prefix) {
-        Checks checks = call.checks();
+    private static @Nullable ImportSource source(ApiCall call, WriteRequest request, String prefix) {
+        RequestChecks checks = call.checks();
         String name = checks.matching(SOURCE, "source", call.get("source"),
                 "must be 1 to 200 printable ASCII characters without spaces, and must not be a URL with a user or password");
         String commit = checks.matching(COMMIT, "commit", call.get("commit"),
@@ -76,7 +76,7 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
         return new ImportSource(name, commit, prefix);
     }
 
-    private static long removalsMax(Call call) {
+    private static long removalsMax(ApiCall call) {
         String count = call.checks().matching(COUNT, "maxRemovals", call.get("maxRemovals"), "must be a number, such as 5");
         return count != null && COUNT.matcher(count).matches() ? Long.parseLong(count) : ImportLimits.NONE.removalsMax();
     }

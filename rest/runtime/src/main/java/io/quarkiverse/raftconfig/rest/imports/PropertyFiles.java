@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionMismatch;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
@@ -42,21 +42,21 @@ import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.rest.access.Selection;
 import io.quarkiverse.raftconfig.rest.files.FileFormat;
-import io.quarkiverse.raftconfig.rest.files.FileValues;
+import io.quarkiverse.raftconfig.rest.files.FileValueCollector;
 import io.quarkiverse.raftconfig.rest.files.FlagdFile;
-import io.quarkiverse.raftconfig.rest.files.OtherContent;
-import io.quarkiverse.raftconfig.rest.http.Call;
-import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.files.NonConfigFileDetector;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.TextDecoder;
-import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
@@ -83,12 +83,12 @@ public final class PropertyFiles {
     private final NameRules names;
     private final OverrideResolver overrideResolver;
     private final PropertyUsageAnalyzer usageAnalyzer;
-    private final Supplier<Collection<Build>> builds;
+    private final Supplier<Collection<ApplicationBuild>> builds;
 
     /** @param builds that run, as far as this node knows them */
     public PropertyFiles(Responses responses, WriteResponses writeResponses, ConfigClient client,
             OverrideResolver overrideResolver,
-            PropertyUsageAnalyzer usageAnalyzer, Supplier<Collection<Build>> builds) {
+            PropertyUsageAnalyzer usageAnalyzer, Supplier<Collection<ApplicationBuild>> builds) {
         this.responses = responses;
         this.writeResponses = writeResponses;
         this.client = client;
@@ -106,13 +106,13 @@ public final class PropertyFiles {
     record Import(WriteRequest request, SortedMap<String, @Nullable String> values, ImportOptions options) {
     }
 
-    public Uni<ResponseBuilder> export(Call call) {
+    public Uni<ResponseBuilder> export(ApiCall call) {
         String named = call.oneOf("format", FORMATS);
         boolean isOfFlags = FlagdFile.FORMAT.equals(named);
         ApplicationFile application = ApplicationFile.ofExport(call);
         String prefix = application.stored(prefix(call, isOfFlags));
         Long revision = call.revision("revision");
-        Selection selection = Caller.of(call).select(prefix);
+        PropertySelection selection = Caller.of(call).select(prefix);
         ReadOptions options = call.readOptions();
         FileFormat format = isOfFlags ? FileFormat.of(MediaTypes.accepted(call.headers(), MediaTypes.JSON, MediaTypes.YAML))
                 : named != null ? FileFormat.of(named)
@@ -121,7 +121,7 @@ public final class PropertyFiles {
         // With the parameter, each format has a URL of its own.
         int representation = named == null || (isOfFlags && format == FileFormat.YAML) ? format.representation() : 0;
         return client.read(options).flatMap(state -> responses.large(call.context(), () -> {
-            ConfigTable table = state.lastingAt(PropertyReads.at(revision, state).revision());
+            ConfigTable table = state.permanentAt(PropertyReads.at(revision, state).revision());
             List<Property> properties = exported(table, application, selection.prefix(), selection::has);
             Predicate<String> isSecret = secretsIn(table, application);
             String text = isOfFlags ? FlagdFile.of(properties, isSecret).write(format) : format.write(properties, isSecret);
@@ -131,7 +131,7 @@ public final class PropertyFiles {
     }
 
     /** The parameter {@code prefix}. A flagd file has only flags. */
-    static String prefix(Call call, boolean isOfFlags) {
+    static String prefix(ApiCall call, boolean isOfFlags) {
         String prefix = call.prefix();
         if (!isOfFlags || prefix.startsWith(FeatureFlags.PREFIX)) {
             return prefix;
@@ -153,10 +153,10 @@ public final class PropertyFiles {
     }
 
     private Predicate<String> secretsIn(ConfigTable table, ApplicationFile application) {
-        return name -> Views.isSecret(table.properties().get(application.stored(name)), names);
+        return name -> PropertyViews.isSecret(table.properties().get(application.stored(name)), names);
     }
 
-    public Uni<ResponseBuilder> importFile(Call call) {
+    public Uni<ResponseBuilder> importFile(ApiCall call) {
         MediaType type = MediaTypes.sent(call.headers(), MediaTypes.TEXT, MediaTypes.JSON, MediaTypes.YAML);
         WriteRequest request = WriteRequest.ofImport(call);
         request.rejectIfNoneMatch(call.checks());
@@ -193,11 +193,11 @@ public final class PropertyFiles {
     }
 
     private SortedMap<String, @Nullable String> readFlags(FileFormat format, String text, ImportOptions options) {
-        OtherContent.rejectText(text, FileFormat.JSON);
+        NonConfigFileDetector.rejectText(text, FileFormat.JSON);
         ApplicationFile application = options.application();
         application.requireOneApplication(application.running(builds.get()));
         ClientVisibleState state = client.state();
-        ConfigTable table = state.lastingAt(state.revision());
+        ConfigTable table = state.permanentAt(state.revision());
         FlagdFile stored = FlagdFile.of(exported(table, application, options.prefix(), name -> true),
                 secretsIn(table, application));
         long bytesMax = client.validator().limits().importBytes();
@@ -209,10 +209,10 @@ public final class PropertyFiles {
      * or a failed export, and would remove all properties in mode replace.
      */
     private SortedMap<String, @Nullable String> read(FileFormat format, String text, ImportOptions options) {
-        OtherContent.rejectText(text, format);
-        Predicate<String> isSecret = new FileSecrets(client.state().table(), names, Map.of())::isSecret;
-        FileValues file = format.read(text, client.validator().limits().importBytes());
-        List<Build> running = options.application().running(builds.get());
+        NonConfigFileDetector.rejectText(text, format);
+        Predicate<String> isSecret = new ImportedSecrets(client.state().table(), names, Map.of())::isSecret;
+        FileValueCollector file = format.read(text, client.validator().limits().importBytes());
+        List<ApplicationBuild> running = options.application().running(builds.get());
         options.application().requireOneApplication(running);
         String missing = options.application().missingProfile(file.byName().keySet(), running);
         if (missing != null) {
@@ -233,7 +233,7 @@ public final class PropertyFiles {
             throw Problem.invalid("body",
                     ReasonCode.FILE_EMPTY.of(text.isEmpty() ? "is empty" : "has no properties with a value"));
         }
-        OtherContent.rejectValues(inFile, text, format, options.replaces());
+        NonConfigFileDetector.rejectValues(inFile, text, format, options.replaces());
         if (options.replaces() && file.isOnlyForProfiles() && !options.prefix().startsWith("%")) {
             throw Problem.invalid("body", ReasonCode.FILE_FOR_SOME_PROFILES.of());
         }
@@ -248,13 +248,13 @@ public final class PropertyFiles {
     private void requireSameValues(ImportOptions options, SortedMap<String, @Nullable String> inFile,
             SortedMap<String, @Nullable String> imported, ApplicationFile asRead) {
         SortedMap<String, @Nullable String> read = asRead.stored(inFile,
-                new FileSecrets(client.state().table(), names, Map.of())::isSecret);
+                new ImportedSecrets(client.state().table(), names, Map.of())::isSecret);
         List<String> different = Stream.concat(imported.keySet().stream(), read.keySet().stream()).distinct().sorted()
                 .filter(it -> !Objects.equals(imported.get(it), read.get(it)) && options.covers(it)
                         && client.validator().canStore(it))
                 .map(it -> ParsedName.of(it).withoutProfile()).toList();
         if (!different.isEmpty()) {
-            String profiles = Checks.printable(String.join(",", asRead.profiles()));
+            String profiles = RequestChecks.printable(String.join(",", asRead.profiles()));
             throw Problem.invalid("profile",
                     ReasonCode.PROFILE_REQUIRED.of(profiles, PropertyName.shortened(different, it -> it)));
         }
@@ -301,12 +301,12 @@ public final class PropertyFiles {
                 "import " + PropertyName.shortened(file.values().keySet(), name -> name), request.isDryRun(),
                 () -> ImportDraft.of(file, state, revision, client, usageAnalyzer, rejected));
         boolean asks = file.options().application().application() != null
-                || draft.found().changes().stream().anyMatch(it -> client.validator().needsConfirmation(it.name()));
+                || draft.diff().changes().stream().anyMatch(it -> client.validator().needsConfirmation(it.name()));
         if (!file.options().skipsRefused() || !asks) {
             return Uni.createFrom().item(draft);
         }
         return client.writer().problemsOfOtherApplications(draft.write()).flatMap(problems -> {
-            Map<String, CodedReason> more = draft.found().causesOf(problems);
+            Map<String, CodedReason> more = draft.diff().causesOf(problems);
             more.putAll(rejected);
             return more.size() == rejected.size() ? Uni.createFrom().item(draft) : draft(file, state, revision, more);
         });
@@ -314,10 +314,10 @@ public final class PropertyFiles {
 
     private Uni<ResponseBuilder> write(ImportDraft draft) {
         Import file = draft.file();
-        FileChanges found = draft.found();
+        ImportDiff diff = draft.diff();
         return client.write(draft.write().with(Write.Option.AFTER_READ))
                 .onFailure(it -> it instanceof Refused && !file.options().skipsRefused()
-                        && found.withoutHalves(client, usageAnalyzer).changes().size() < found.changes().size())
+                        && diff.withoutHalves(client, usageAnalyzer).changes().size() < diff.changes().size())
                 .transform(refused -> Problem.notImported(false, CodedExceptions.violationsOf(refused)))
                 .flatMap(completed -> response(completed, draft));
     }
@@ -334,7 +334,7 @@ public final class PropertyFiles {
         }
         ImportDraft draft = ImportDraft.ofWholeFile(file, new ConfigTable(done, Collections.emptyNavigableMap()),
                 client.validator());
-        if (!request.skipsApproval() && draft.found().changes().stream().anyMatch(it -> names.needsApproval(it.name()))) {
+        if (!request.skipsApproval() && draft.diff().changes().stream().anyMatch(it -> names.needsApproval(it.name()))) {
             // It was only proposed.
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }
@@ -356,7 +356,7 @@ public final class PropertyFiles {
             }
             writeResponses.addChanges(request, view, outcome.results().stream().filter(it -> !confirmed.contains(it.name()))
                     .map(it -> new PropertyChange(it.name(), draft.before().get(it.name()).orElse(null), it.property()))
-                    .toList(), completed.verdicts());
+                    .toList(), completed.checkResults());
         }
         return writeResponses.response(request, completed, 200, outcome.revision(), view);
     }

@@ -19,18 +19,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Effect;
-import io.quarkiverse.raftconfig.cluster.ask.model.Finding;
-import io.quarkiverse.raftconfig.cluster.ask.model.Usage;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
+import io.quarkiverse.raftconfig.cluster.ask.model.PropertyUsage;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.rest.access.Rights;
-import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
@@ -39,21 +39,21 @@ import io.quarkiverse.raftconfig.writes.ApplicationChecks;
  * Shows which applications use a property, and when.
  *
  * @param build of the application on this node
- * @param caveats of all running builds
+ * @param buildConstraints of all running builds
  */
-public record EffectViews(UsageReporter usageReporter, ApplicationChecks values, Build build,
-        Supplier<SortedMap<Build, Caveats>> caveats) {
+public record EffectViews(UsageReporter usageReporter, ApplicationChecks values, ApplicationBuild build,
+        Supplier<SortedMap<ApplicationBuild, BuildConstraints>> buildConstraints) {
 
     private static final String HOW_TO_REPLACE = "The application merges the elements of the store with those that it was deployed "
             + "with. To replace a whole list, store it as one value with commas. Otherwise remove these elements from its file";
     /** Stands for the new value of a secret. Otherwise a dry run would show whether a guessed value is correct. */
     private static final String UNKNOWN = "\0unknown";
     /** The usage that says most about a change comes first. */
-    private static final Comparator<Usage> SOONEST = Comparator.comparing((Usage usage) -> !usage.isUsed())
-            .thenComparing(usage -> usage.shadowedBy() != null).thenComparing(Usage::effect)
+    private static final Comparator<PropertyUsage> SOONEST = Comparator.comparing((PropertyUsage usage) -> !usage.isUsed())
+            .thenComparing(usage -> usage.shadowedBy() != null).thenComparing(PropertyUsage::effect)
             .thenComparing(usage -> usage.didYouMean() == null && usage.ignoredBy().isEmpty());
 
-    public static ObjectNode add(ObjectNode view, Usage usage, boolean isOfInactiveProfile) {
+    public static ObjectNode add(ObjectNode view, PropertyUsage usage, boolean isOfInactiveProfile) {
         view.put("effect", usage.effect().toString());
         if (isOfInactiveProfile) {
             view.put("inactiveProfile", true);
@@ -66,9 +66,9 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
         if (!usage.remaining().isEmpty()) {
             addIfAny(view.putObject("remaining").put("advice", HOW_TO_REPLACE), "elements", usage.remaining());
         }
-        Usage.Shadow shadow = usage.shadowedBy();
+        PropertyUsage.Shadow shadow = usage.shadowedBy();
         if (shadow != null) {
-            Views.addShadow(view, new OverrideResolver.Winner(shadow.name(), shadow.source(), shadow.ordinal()));
+            PropertyViews.addShadow(view, new OverrideResolver.Winner(shadow.name(), shadow.source(), shadow.ordinal()));
         }
         return view;
     }
@@ -80,19 +80,19 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
     }
 
     /** @param written the properties of one write or dry run, by name; null for a removal */
-    OfWrite of(Map<String, @Nullable Property> written, Verdicts verdicts) {
-        return new OfWrite(written, verdicts);
+    OfWrite of(Map<String, @Nullable Property> written, CombinedCheckResults checkResults) {
+        return new OfWrite(written, checkResults);
     }
 
     /** The effects of the changes of one write. They are the same for its dry run. Not thread-safe. */
     final class OfWrite {
         private final Map<String, @Nullable Property> written;
-        private final Verdicts verdicts;
+        private final CombinedCheckResults checkResults;
         private @Nullable HypotheticalState after;
 
-        private OfWrite(Map<String, @Nullable Property> written, Verdicts verdicts) {
+        private OfWrite(Map<String, @Nullable Property> written, CombinedCheckResults checkResults) {
             this.written = written;
-            this.verdicts = verdicts;
+            this.checkResults = checkResults;
         }
 
         /**
@@ -101,29 +101,31 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
          * @param winner as in {@code UsageReporter.of}
          */
         public void add(ObjectNode view, String name, OverrideResolver.@Nullable Winner winner) {
-            SortedMap<Build, Usage> all = new TreeMap<>();
-            verdicts.findings(name).forEach((other, finding) -> all.put(other, onAllInstances(other, name, finding.usage())));
-            Usage here = values.isOfAnotherApplication(name) ? Usage.UNUSED
+            SortedMap<ApplicationBuild, PropertyUsage> all = new TreeMap<>();
+            checkResults.propertyResults(name)
+                    .forEach((other, propertyResult) -> all.put(other, onAllInstances(other, name, propertyResult.usage())));
+            PropertyUsage here = values.isOfAnotherApplication(name) ? PropertyUsage.UNUSED
                     : onAllInstances(build, name, usageReporter.of(name, this::after, winner));
-            Usage elsewhere = all.values().stream().min(SOONEST).orElse(here);
+            PropertyUsage elsewhere = all.values().stream().min(SOONEST).orElse(here);
             if (usageReporter.usageAnalyzer().isOfInactiveProfile(name)) {
-                EffectViews.add(view, elsewhere, all.isEmpty() && verdicts.withProfileOf(name).isEmpty());
+                EffectViews.add(view, elsewhere, all.isEmpty() && checkResults.withProfileOf(name).isEmpty());
             } else {
                 boolean isOnlyElsewhere = !here.isUsed()
-                        && (elsewhere.isUsed() || (here.equals(Usage.UNUSED) && elsewhere.shadowedBy() == null));
+                        && (elsewhere.isUsed() || (here.equals(PropertyUsage.UNUSED) && elsewhere.shadowedBy() == null));
                 EffectViews.add(view, isOnlyElsewhere ? elsewhere : here, false);
                 all.put(build, here);
             }
-            if (view.path("effect").asText().equals(Effect.UNUSED.toString()) && !verdicts.silentAbout(name).isEmpty()) {
+            if (view.path("effect").asText().equals(ChangeEffect.UNUSED.toString())
+                    && !checkResults.silentAbout(name).isEmpty()) {
                 view.put("effect", "unknown");
             }
-            if (verdicts.byBuild() != null) {
+            if (checkResults.byBuild() != null) {
                 addUsers(view.putArray("usedBy"), all);
             }
         }
 
-        private Usage onAllInstances(Build of, String name, Usage ofOne) {
-            Caveats announced = caveats.get().get(of);
+        private PropertyUsage onAllInstances(ApplicationBuild of, String name, PropertyUsage ofOne) {
+            BuildConstraints announced = buildConstraints.get().get(of);
             return announced == null ? ofOne : ofOne.heldBy(announced.placesThatHold(name));
         }
 
@@ -134,7 +136,8 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
         void suggestFlag(ObjectNode view, String name, boolean isNew, Rights rights) {
             String similar = null;
             if (isNew && written.size() <= FeatureFlags.SUGGESTED_CHANGES_MAX) {
-                List<Usage> users = verdicts.findings(name).values().stream().map(Finding::usage).filter(Usage::isUsed)
+                List<PropertyUsage> users = checkResults.propertyResults(name).values().stream().map(PropertyCheckResult::usage)
+                        .filter(PropertyUsage::isUsed)
                         .toList();
                 if (usageReporter.schema().isFlag(name) && !usageReporter.usageAnalyzer().isOfInactiveProfile(name)) {
                     similar = usageReporter.similarFlag(name, after());
@@ -145,7 +148,7 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
             // Applications make their suggestion for each write of a flag.
             Stream.concat(Stream.of(view), view.path("usedBy").valueStream())
                     .filter(it -> FeatureFlags.isName(it.path("didYouMean").asText())
-                            && it.path("effect").asText().equals(Effect.LIVE.toString()))
+                            && it.path("effect").asText().equals(ChangeEffect.LIVE.toString()))
                     .forEach(it -> ((ObjectNode) it).remove("didYouMean"));
             if (similar != null && rights.mayRead(similar)) {
                 view.put("didYouMean", similar);
@@ -164,8 +167,8 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
                     ParsedName.of(property.name()).withoutProfile());
         }
 
-        List<Build> buildsWithProfileOf(String name) {
-            return verdicts.withProfileOf(name);
+        List<ApplicationBuild> buildsWithProfileOf(String name) {
+            return checkResults.withProfileOf(name);
         }
 
         /** Most writes never need it. */
@@ -173,17 +176,18 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
             if (after == null) {
                 List<Change> changes = new ArrayList<>();
                 written.forEach((name, property) -> changes.add(new Change(name,
-                        property == null ? null : Views.isSecret(property, usageReporter.names()) ? UNKNOWN : property.value(),
+                        property == null ? null
+                                : PropertyViews.isSecret(property, usageReporter.names()) ? UNKNOWN : property.value(),
                         Expectation.none())));
-                after = usageReporter.staleValueFinder().after(changes);
+                after = usageReporter.outdatedValueFinder().after(changes);
             }
             return after;
         }
     }
 
     /** One entry for each application, or for each of its builds if they differ. */
-    private static void addUsers(ArrayNode users, SortedMap<Build, Usage> all) {
-        Map<String, Set<Usage>> byApplication = new HashMap<>();
+    private static void addUsers(ArrayNode users, SortedMap<ApplicationBuild, PropertyUsage> all) {
+        Map<String, Set<PropertyUsage>> byApplication = new HashMap<>();
         all.forEach((build, usage) -> byApplication.computeIfAbsent(build.application(), it -> new HashSet<>()).add(usage));
         Set<String> listed = new HashSet<>();
         all.forEach((build, usage) -> {

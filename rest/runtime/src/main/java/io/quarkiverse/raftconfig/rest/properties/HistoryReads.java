@@ -25,14 +25,14 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.access.Rights;
-import io.quarkiverse.raftconfig.rest.access.Selection;
-import io.quarkiverse.raftconfig.rest.http.Call;
-import io.quarkiverse.raftconfig.rest.http.Cursor;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.PageCursor;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -50,11 +50,11 @@ public final class HistoryReads {
         this.names = client.validator().names();
     }
 
-    public Uni<ResponseBuilder> ofProperty(Call call, String name) {
+    public Uni<ResponseBuilder> ofProperty(ApiCall call, String name) {
         Caller.of(call).requireRead(name);
         call.checks().name("name", name);
         int limit = call.limit();
-        Cursor cursor = call.cursor();
+        PageCursor cursor = call.cursor();
         return client.read(call.readOptions()).map(state -> {
             List<Revision> revisions = state.historyOf(name);
             PlannedChange planned = state.planOf(name);
@@ -64,21 +64,21 @@ public final class HistoryReads {
             }
             ObjectNode view = Json.object().put("name", name);
             fill(view, state, before(cursor, revisions.stream()).map(it -> new Entry(it, List.of(), null)), limit,
-                    it -> withMaker(Views.propertyRevision(it.revision, names), it.revision, state));
+                    it -> withMaker(PropertyViews.propertyRevision(it.revision, names), it.revision, state));
             if (planned != null) {
-                view.set("planned", Views.planned(planned, names));
+                view.set("planned", PropertyViews.planned(planned, names));
             }
             proposal.ifPresent(it -> view.put("proposal", it.revision()));
             return Responses.ok(view);
         });
     }
 
-    public Uni<ResponseBuilder> revisions(Call call) {
+    public Uni<ResponseBuilder> revisions(ApiCall call) {
         String prefix = call.storedPrefix();
         int limit = call.limit();
-        Cursor cursor = call.cursor();
+        PageCursor cursor = call.cursor();
         Caller caller = Caller.of(call);
-        Selection selection = caller.select(prefix);
+        PropertySelection selection = caller.select(prefix);
         String by = Objects.requireNonNullElse(call.get("by"), "").toLowerCase(Locale.ROOT);
         Instant since = time(call, "since", Instant.MIN);
         Instant until = time(call, "until", Instant.MAX);
@@ -94,15 +94,15 @@ public final class HistoryReads {
         });
     }
 
-    private static Instant time(Call call, String name, Instant otherwise) {
+    private static Instant time(ApiCall call, String name, Instant otherwise) {
         String text = call.get(name);
         Instant time = text == null ? null : call.checks().time(name, text, "");
         return time == null ? otherwise : time;
     }
 
-    public Uni<ResponseBuilder> revision(Call call, String number) {
+    public Uni<ResponseBuilder> revision(ApiCall call, String number) {
         Caller caller = Caller.of(call);
-        Selection selection = caller.select(call.storedPrefix());
+        PropertySelection selection = caller.select(call.storedPrefix());
         Long revision = call.checks().revision("revision", number);
         return client.read(call.readOptions()).map(state -> {
             Revision found = state.findRevision(Objects.requireNonNull(revision));
@@ -117,8 +117,8 @@ public final class HistoryReads {
         });
     }
 
-    public Uni<ResponseBuilder> diff(Call call) {
-        Selection selection = Caller.of(call).select(call.storedPrefix());
+    public Uni<ResponseBuilder> diff(ApiCall call) {
+        PropertySelection selection = Caller.of(call).select(call.storedPrefix());
         Long first = call.revision("from");
         Long second = call.revision("to");
         if (call.get("from") == null) {
@@ -132,7 +132,7 @@ public final class HistoryReads {
             }
             List<PropertyChange> changes = state.diff(from, to, selection.prefix(), names::isSecret).stream()
                     .filter(it -> selection.has(it.name())).toList();
-            return Views.sizeBytes(changes, names) > Views.PAGE_BYTES
+            return PropertyViews.sizeBytes(changes, names) > PropertyViews.PAGE_BYTES
                     ? responses.large(call.context(), () -> difference(from, to, changes))
                     : Uni.createFrom().item(difference(from, to, changes));
         });
@@ -141,7 +141,7 @@ public final class HistoryReads {
     private ResponseBuilder difference(long from, long to, List<PropertyChange> changes) {
         ObjectNode view = Json.object().put("from", from).put("to", to);
         ArrayNode list = view.putArray("changes");
-        changes.forEach(it -> list.add(Views.change(it, names)));
+        changes.forEach(it -> list.add(PropertyViews.change(it, names)));
         return Responses.ok(view);
     }
 
@@ -163,9 +163,9 @@ public final class HistoryReads {
         ArrayNode list = view.putArray("revisions");
         long bytes = 0;
         for (Entry entry : newestFirst.limit(limit + 1).toList()) {
-            if (list.size() == limit || bytes > Views.PAGE_BYTES) {
+            if (list.size() == limit || bytes > PropertyViews.PAGE_BYTES) {
                 long last = list.get(list.size() - 1).get("revision").longValue();
-                view.put("next", new Cursor(last, "").toString());
+                view.put("next", new PageCursor(last, "").toString());
                 return;
             }
             list.add(each.apply(entry));
@@ -174,13 +174,13 @@ public final class HistoryReads {
                 view.withArray("tried").add(entry.revision.revision());
             }
             bytes += entry.proposal == null ? 0 : entry.proposal.names().stream().mapToLong(String::length).sum();
-            bytes += Views.sizeBytes(entry.revision.changes(), names)
-                    + entry.plans.stream().mapToLong(it -> Views.sizeBytes(it.plan(), names)).sum();
+            bytes += PropertyViews.sizeBytes(entry.revision.changes(), names)
+                    + entry.plans.stream().mapToLong(it -> PropertyViews.sizeBytes(it.plan(), names)).sum();
         }
     }
 
     /** In lists of revisions, the cursor has only the last revision of the previous page. */
-    private static Stream<Revision> before(@Nullable Cursor cursor, Stream<Revision> newestFirst) {
+    private static Stream<Revision> before(@Nullable PageCursor cursor, Stream<Revision> newestFirst) {
         return newestFirst.filter(it -> cursor == null || it.revision() < cursor.revision());
     }
 
@@ -189,18 +189,18 @@ public final class HistoryReads {
     }
 
     private ObjectNode view(Entry entry, ClientVisibleState state) {
-        ObjectNode view = withMaker(Views.revision(entry.revision, names), entry.revision, state);
+        ObjectNode view = withMaker(PropertyViews.revision(entry.revision, names), entry.revision, state);
         Proposal proposal = entry.proposal;
         if (proposal != null) {
             String event = proposal.revision() == entry.revision.revision() ? "proposed"
-                    : Proposals.outcome(entry.revision).orElse("removed");
+                    : ProposalOperations.outcome(entry.revision).orElse("removed");
             ArrayNode list = view.putObject("proposal").put("revision", proposal.revision()).put("by", proposal.by())
                     .put("event", event).putArray("names");
             proposal.names().stream().distinct().forEach(list::add);
         }
         if (!entry.plans.isEmpty()) {
             ArrayNode list = view.putArray("plans");
-            entry.plans.forEach(it -> list.add(Views.event(it, names)));
+            entry.plans.forEach(it -> list.add(PropertyViews.event(it, names)));
         }
         return view;
     }
@@ -208,7 +208,7 @@ public final class HistoryReads {
     /** A revision, what it has done to plans, and the proposal that it has made or ended. */
     private record Entry(Revision revision, List<PlanEvent> plans, @Nullable Proposal proposal) {
         /** Only what concerns the selected names. */
-        static Entry of(Revision whole, Selection selection, Rights rights, ClientVisibleState state) {
+        static Entry of(Revision whole, PropertySelection selection, Rights rights, ClientVisibleState state) {
             List<PropertyChange> changes = whole.changes().stream().filter(it -> selection.has(it.name())).toList();
             Proposal made = state.proposalMadeAt(whole.revision());
             Proposal proposal = made == null ? state.proposalEndedAt(whole.revision()) : made;
@@ -218,7 +218,7 @@ public final class HistoryReads {
                     isBelow ? proposal : null);
         }
 
-        boolean isIn(Selection selection) {
+        boolean isIn(PropertySelection selection) {
             return selection.hasAllNames() || !revision.changes().isEmpty() || !plans.isEmpty();
         }
     }

@@ -11,13 +11,13 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.rest.access.Selection;
-import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.writes.CancelPlanWrite;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
@@ -37,28 +37,28 @@ public final class PlanOperations {
         this.names = client.validator().names();
     }
 
-    public Uni<ResponseBuilder> list(Call call) {
+    public Uni<ResponseBuilder> list(ApiCall call) {
         Caller caller = Caller.of(call);
-        Selection selection = caller.select(call.storedPrefix());
+        PropertySelection selection = caller.select(call.storedPrefix());
         return client.read(call.readOptions()).map(state -> {
             ObjectNode view = Json.object().put("revision", state.revision());
             ArrayNode list = view.putArray("plans");
             state.plans().stream().filter(it -> selection.has(it.name()))
-                    .forEach(it -> list.add(Views.planned(it, names)));
+                    .forEach(it -> list.add(PropertyViews.planned(it, names)));
             ArrayNode dropped = view.putArray("dropped");
             state.droppedPlans().stream().filter(it -> isShown(it, selection, caller.rights())).limit(DROPPED_MAX)
-                    .forEach(it -> dropped.add(Views.dropped(it, names)));
+                    .forEach(it -> dropped.add(PropertyViews.dropped(it, names)));
             return Responses.ok(view);
         });
     }
 
     /** The reason for which the plan of a shared value was dropped may name the application of another team. */
-    static boolean isShown(PlanEvent event, Selection selection, Rights rights) {
+    static boolean isShown(PlanEvent event, PropertySelection selection, Rights rights) {
         String name = event.plan().name();
         return selection.has(name) && (event.reason() == null || !selection.isFiltered() || rights.cover(Right.READ, name));
     }
 
-    public Uni<ResponseBuilder> cancel(Call call, String name) {
+    public Uni<ResponseBuilder> cancel(ApiCall call, String name) {
         Caller.of(call).requireWrite(name);
         call.checks().name("name", name);
         WriteRequest request = WriteRequest.of(call, "dryRun", "approval", "comment");
@@ -71,7 +71,7 @@ public final class PlanOperations {
                     if (written.proposal() != null) {
                         return writeResponses.proposed(request, written, Json.object());
                     }
-                    ObjectNode view = Views.planned(written.cancelled().get(0), names);
+                    ObjectNode view = PropertyViews.planned(written.cancelled().get(0), names);
                     return Uni.createFrom().item(Responses.ok(request.isDryRun() ? view.put("dryRun", true) : view));
                 });
     }

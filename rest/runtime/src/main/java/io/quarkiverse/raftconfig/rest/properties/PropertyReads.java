@@ -22,15 +22,15 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.rest.access.Caller;
-import io.quarkiverse.raftconfig.rest.access.Selection;
-import io.quarkiverse.raftconfig.rest.http.Call;
-import io.quarkiverse.raftconfig.rest.http.Cursor;
+import io.quarkiverse.raftconfig.rest.access.PropertySelection;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.PageCursor;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -44,12 +44,12 @@ public final class PropertyReads {
         this.names = client.validator().names();
     }
 
-    public Uni<ResponseBuilder> list(Call call) {
+    public Uni<ResponseBuilder> list(ApiCall call) {
         String prefix = call.storedPrefix();
         int limit = call.limit();
-        Cursor cursor = call.cursor();
+        PageCursor cursor = call.cursor();
         Long revision = call.revision("revision");
-        Selection selection = Caller.of(call).select(prefix);
+        PropertySelection selection = Caller.of(call).select(prefix);
         ReadOptions options = call.readOptions();
         // The cursor may be from another node, and this one may not have its revision yet.
         Uni<ConfigTable> table = cursor == null ? client.read(options).map(state -> at(revision, state))
@@ -58,7 +58,7 @@ public final class PropertyReads {
         return table.map(it -> page(call, selection, limit, cursor, it));
     }
 
-    public Uni<ResponseBuilder> get(Call call, String name) {
+    public Uni<ResponseBuilder> get(ApiCall call, String name) {
         Caller.of(call).requireRead(name);
         MediaType type = MediaTypes.accepted(call.headers(), MediaTypes.JSON, MediaTypes.TEXT);
         call.checks().name("name", name);
@@ -75,7 +75,8 @@ public final class PropertyReads {
         return state.at(revision);
     }
 
-    private ResponseBuilder page(Call call, Selection selection, int limit, @Nullable Cursor cursor, ConfigTable table) {
+    private ResponseBuilder page(ApiCall call, PropertySelection selection, int limit, @Nullable PageCursor cursor,
+            ConfigTable table) {
         String etag = ETags.of(table.revision());
         if (ETags.name(call.headers().getRequestHeader("If-None-Match"), table.revision(), 0)) {
             return Response.notModified().header("ETag", etag);
@@ -93,21 +94,21 @@ public final class PropertyReads {
                 .forEach(proposal -> proposal.names().forEach(it -> proposals.putIfAbsent(it, proposal.revision())));
         long bytes = 0;
         for (Property property : properties) {
-            if (list.size() == limit || bytes > Views.PAGE_BYTES) {
+            if (list.size() == limit || bytes > PropertyViews.PAGE_BYTES) {
                 break;
             }
-            ObjectNode one = Views.property(property, names);
+            ObjectNode one = PropertyViews.property(property, names);
             Long proposal = proposals.get(property.name());
             if (proposal != null) {
                 one.put("proposal", proposal);
             }
             PlannedChange planned = plans.get(property.name());
-            list.add(planned == null ? one : one.set("planned", Views.planned(planned, names)));
-            bytes += Views.sizeBytes(property, names);
+            list.add(planned == null ? one : one.set("planned", PropertyViews.planned(planned, names)));
+            bytes += PropertyViews.sizeBytes(property, names);
         }
         ResponseBuilder response = Response.ok().type(MediaTypes.JSON).header("ETag", etag);
         if (properties.size() > list.size()) {
-            String next = new Cursor(table.revision(), properties.get(list.size() - 1).name()).toString();
+            String next = new PageCursor(table.revision(), properties.get(list.size() - 1).name()).toString();
             view.put("next", next);
             response.header("Link", link(call, selection.prefix(), limit, next));
         }
@@ -115,7 +116,7 @@ public final class PropertyReads {
     }
 
     /** The header {@code Link}, for the next page. */
-    public static String link(Call call, String prefix, int limit, String next) {
+    public static String link(ApiCall call, String prefix, int limit, String next) {
         UriBuilder link = UriBuilder.fromPath(call.path()).queryParam("limit", limit).queryParam("after", next);
         return "<" + (prefix.isEmpty() ? link.build() : link.queryParam("prefix", "{prefix}").build(prefix))
                 + ">; rel=\"next\"";
@@ -129,8 +130,8 @@ public final class PropertyReads {
         if (ETags.name(headers.getRequestHeader("If-None-Match"), property.revision(), representation)) {
             return Response.notModified().header("ETag", etag);
         } else if (type.equals(MediaTypes.JSON)) {
-            return Responses.ok(Views.property(property, names)).header("ETag", etag);
-        } else if (Views.isSecret(property, names)) {
+            return Responses.ok(PropertyViews.property(property, names)).header("ETag", etag);
+        } else if (PropertyViews.isSecret(property, names)) {
             throw Problem.notAcceptable("application/json, without the value: " + name + " is secret");
         }
         return Response.ok(property.value(), "text/plain;charset=UTF-8").header("ETag", etag);

@@ -21,11 +21,11 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.rest.http.Call;
-import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.TextDecoder;
 import io.quarkiverse.raftconfig.writes.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
@@ -48,10 +48,10 @@ public final class PropertyWrites {
                 completed -> written(completed, request));
     }
 
-    public Uni<ResponseBuilder> put(Call call, String name) {
+    public Uni<ResponseBuilder> put(ApiCall call, String name) {
         Caller.of(call).requireWrite(name);
         boolean isText = MediaTypes.sent(call.headers(), MediaTypes.JSON, MediaTypes.TEXT).equals(MediaTypes.TEXT);
-        Checks checks = call.checks();
+        RequestChecks checks = call.checks();
         checks.name("name", name);
         WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE_VALUES);
         ObjectNode body = isText
@@ -68,7 +68,7 @@ public final class PropertyWrites {
         return write(request, transaction(request, comment, List.of(change)), completed -> written(completed, request));
     }
 
-    public Uni<ResponseBuilder> delete(Call call, String name) {
+    public Uni<ResponseBuilder> delete(ApiCall call, String name) {
         Caller.of(call).requireWrite(name);
         call.checks().name("name", name);
         WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE);
@@ -77,7 +77,7 @@ public final class PropertyWrites {
                 completed -> removed(completed, request));
     }
 
-    public Uni<ResponseBuilder> patch(Call call) {
+    public Uni<ResponseBuilder> patch(ApiCall call) {
         MediaTypes.sent(call.headers(), MediaTypes.MERGE_PATCH);
         WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE_VALUES);
         request.rejectIfNoneMatch(call.checks());
@@ -92,7 +92,7 @@ public final class PropertyWrites {
     }
 
     /** Makes one of two lists of changes, depending on conditions. */
-    public Uni<ResponseBuilder> transact(Call call) {
+    public Uni<ResponseBuilder> transact(ApiCall call) {
         ObjectNode json = call.json();
         WriteRequest request = WriteRequest.of(call, WriteRequest.TRANSACTION);
         request.rejectIfNoneMatch(call.checks());
@@ -118,13 +118,14 @@ public final class PropertyWrites {
         return revision < 0 ? Expectation.present() : Expectation.revision(revision == 0 ? Long.MAX_VALUE : revision);
     }
 
-    private static List<Change> changes(ObjectNode body, Checks checks) {
+    private static List<Change> changes(ObjectNode body, RequestChecks checks) {
         List<Change> changes = new ArrayList<>();
         for (Map.Entry<String, JsonNode> field : body.properties()) {
             JsonNode value = field.getValue();
-            checks.name(Checks.printable(field.getKey()), field.getKey());
+            checks.name(RequestChecks.printable(field.getKey()), field.getKey());
             if (!value.isTextual() && !value.isNull()) {
-                checks.addViolation(Checks.printable(field.getKey()), "must be a string, in quotes, or null to remove it");
+                checks.addViolation(RequestChecks.printable(field.getKey()),
+                        "must be a string, in quotes, or null to remove it");
             }
             changes.add(new Change(field.getKey(), value.textValue(), Expectation.none()));
         }

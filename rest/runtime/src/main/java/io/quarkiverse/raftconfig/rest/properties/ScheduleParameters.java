@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
-import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.writes.WriteSchedule;
 
 /**
@@ -22,7 +22,7 @@ final class ScheduleParameters {
     private ScheduleParameters() {
     }
 
-    static WriteSchedule read(@Nullable String begins, @Nullable String ends, Checks checks) {
+    static WriteSchedule read(@Nullable String begins, @Nullable String ends, RequestChecks checks) {
         PlannedTime at = time("at", begins, checks);
         PlannedTime until = time("until", ends, checks);
         return new WriteSchedule(at, until, text(begins, at), text(ends, until));
@@ -33,7 +33,7 @@ final class ScheduleParameters {
         return time == null || time.at() == null ? sent : time.at().toString();
     }
 
-    private static @Nullable PlannedTime time(String field, @Nullable String text, Checks checks) {
+    private static @Nullable PlannedTime time(String field, @Nullable String text, RequestChecks checks) {
         if (text == null) {
             return null;
         }

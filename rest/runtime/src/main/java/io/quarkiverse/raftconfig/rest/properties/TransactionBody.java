@@ -15,8 +15,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
-import io.quarkiverse.raftconfig.rest.http.Checks;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
 /**
  * Conditions, the changes to make if they all hold, and those to make otherwise:
@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 record TransactionBody(List<Compare> compare, List<Change> success, List<Change> failure, @Nullable String comment) {
 
     /** @param stored returns the stored form of a name in the body */
-    static TransactionBody of(ObjectNode body, UnaryOperator<String> stored, Checks checks) {
+    static TransactionBody of(ObjectNode body, UnaryOperator<String> stored, RequestChecks checks) {
         body.findParents("name").stream().filter(it -> it.path("name").isTextual())
                 .forEach(it -> ((ObjectNode) it).put("name", stored.apply(it.path("name").textValue())));
         List<Compare> compare = new ArrayList<>();
@@ -53,7 +53,7 @@ record TransactionBody(List<Compare> compare, List<Change> success, List<Change>
         return compare.stream().anyMatch(it -> it.name().equals(name) && !(it.expectation() instanceof Expectation.None));
     }
 
-    private static void each(ObjectNode body, String name, Checks checks, BiConsumer<String, JsonNode> element) {
+    private static void each(ObjectNode body, String name, RequestChecks checks, BiConsumer<String, JsonNode> element) {
         JsonNode list = body.path(name);
         if (!list.isArray() && !list.isMissingNode()) {
             checks.addViolation(name, "must be a list");
@@ -71,7 +71,7 @@ record TransactionBody(List<Compare> compare, List<Change> success, List<Change>
         }
     }
 
-    private static void addCompare(List<Compare> compares, String field, JsonNode compare, Checks checks) {
+    private static void addCompare(List<Compare> compares, String field, JsonNode compare, RequestChecks checks) {
         Expectation expectation = compare.size() == 2 ? expectation(compare) : null;
         if (expectation == null) {
             checks.addViolation(field, "must have a name, and one of: value (a string), revision or version (1 or more), "
@@ -92,7 +92,7 @@ record TransactionBody(List<Compare> compare, List<Change> success, List<Change>
         return Json.isNumber(compare.path("version"), 1) ? Expectation.version(compare.path("version").longValue()) : null;
     }
 
-    private static void addChange(List<Change> changes, String field, JsonNode change, Checks checks) {
+    private static void addChange(List<Change> changes, String field, JsonNode change, RequestChecks checks) {
         JsonNode value = change.get("value");
         if (change.size() != 2 || value == null || !(value.isTextual() || value.isNull())) {
             checks.addViolation(field, "must have a name, and a value: a string, or null to remove the property");
@@ -101,11 +101,11 @@ record TransactionBody(List<Compare> compare, List<Change> success, List<Change>
         }
     }
 
-    private static void namesOnce(String field, List<Change> changes, Checks checks) {
+    private static void namesOnce(String field, List<Change> changes, RequestChecks checks) {
         Set<String> names = new HashSet<>();
         for (Change change : changes) {
             if (!names.add(change.name())) {
-                checks.addViolation(field, "must not change " + Checks.printable(change.name()) + " twice");
+                checks.addViolation(field, "must not change " + RequestChecks.printable(change.name()) + " twice");
             }
         }
     }

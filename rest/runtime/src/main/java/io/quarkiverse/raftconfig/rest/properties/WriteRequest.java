@@ -17,11 +17,11 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
-import io.quarkiverse.raftconfig.rest.http.Call;
-import io.quarkiverse.raftconfig.rest.http.Checks;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Problem;
-import io.quarkiverse.raftconfig.rest.http.Timeout;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
+import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteKind;
 import io.quarkiverse.raftconfig.writes.WriteSchedule;
@@ -41,7 +41,8 @@ import io.quarkiverse.raftconfig.writes.WriteSchedule;
  */
 public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, boolean skipsApproval, boolean skipsTrial,
         Set<Write.Option> options,
-        @Nullable String comment, Timeout timeout, @Nullable TrialReport trial, WriteSchedule schedule, @Nullable Long ifMatch,
+        @Nullable String comment, RequestTimeout timeout, @Nullable TrialReport trial, WriteSchedule schedule,
+        @Nullable Long ifMatch,
         boolean isForNew, @Nullable String idempotencyKey) {
 
     /** The parameters of a write whose new values instances can try first. */
@@ -65,17 +66,17 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
     /** A dry run without conditions. */
     static WriteRequest rehearsal(TimeLimits limits) {
         return new WriteRequest(new Caller("", Rights.ALL, null), true, false, false, false, Set.of(), null,
-                new Timeout(limits.request(), System.nanoTime()), null, WriteSchedule.NOW, null, false, null);
+                new RequestTimeout(limits.request(), System.nanoTime()), null, WriteSchedule.NOW, null, false, null);
     }
 
-    public static WriteRequest ofImport(Call call) {
+    public static WriteRequest ofImport(ApiCall call) {
         return of(call, IMPORT);
     }
 
     /** @param parameters of the operation, besides {@code timeout}, {@code leaveOut}, {@code unjudged} and {@code until} */
-    public static WriteRequest of(Call call, String... parameters) {
+    public static WriteRequest of(ApiCall call, String... parameters) {
         Set<String> supported = Set.of(parameters);
-        Checks checks = call.checks();
+        RequestChecks checks = call.checks();
         boolean isDryRun = supported.contains("dryRun") && "true".equals(call.oneOf("dryRun", "true", "false"));
         TrialReport trial = supported.contains("trial") ? trial(call, isDryRun, supported.contains("text")) : null;
         String match = call.header("If-Match");
@@ -100,7 +101,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
                 key == null ? null : StampedCommand.keyOf(Caller.of(call).name(), key));
     }
 
-    private static Set<Write.Option> options(Call call, Set<String> supported) {
+    private static Set<Write.Option> options(ApiCall call, Set<String> supported) {
         Set<Write.Option> options = EnumSet.noneOf(Write.Option.class);
         if (supported.contains("unknown") && call.oneOf("unknown", "accept") != null) {
             options.add(Write.Option.ACCEPTS_UNKNOWN);
@@ -118,7 +119,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
         return options;
     }
 
-    private static @Nullable TrialReport trial(Call call, boolean isDryRun, boolean offersText) {
+    private static @Nullable TrialReport trial(ApiCall call, boolean isDryRun, boolean offersText) {
         String trial = call.get("trial");
         String leaveOut = call.get("leaveOut");
         boolean acceptsUnjudged = call.oneOf("unjudged", "accept") != null;
@@ -135,7 +136,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
         } else if (isDryRun) {
             call.checks().addViolation("trial", "must not be sent together with dryRun");
         }
-        Duration duration = Timeout.duration(trial);
+        Duration duration = RequestTimeout.duration(trial);
         if (duration == null || duration.compareTo(WriteOptions.TRIAL_MIN) < 0
                 || duration.compareTo(WriteOptions.TRIAL_MAX) > 0) {
             call.checks().addViolation("trial", "must be a duration of " + WriteOptions.TRIAL_MIN.toSeconds() + "s to "
@@ -145,7 +146,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
         return new TrialReport(duration, leaveOut, acceptsUnjudged, call.context(), sendsEvents);
     }
 
-    private static WriteSchedule schedule(Call call, @Nullable TrialReport trial) {
+    private static WriteSchedule schedule(ApiCall call, @Nullable TrialReport trial) {
         WriteSchedule schedule = ScheduleParameters.read(call.get("at"), call.get("until"), call.checks());
         if (trial != null && schedule.isLater()) {
             call.checks().addViolation("trial",
@@ -200,7 +201,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
         return ifMatch == null ? -1 : ifMatch;
     }
 
-    public void rejectIfNoneMatch(Checks checks) {
+    public void rejectIfNoneMatch(RequestChecks checks) {
         if (isForNew) {
             checks.addViolation("ifNoneMatch", "is only supported for writes of one property");
         }

@@ -21,9 +21,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
@@ -42,9 +42,9 @@ import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.ReasonViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
@@ -60,21 +60,21 @@ public final class WriteResponses {
     private final Node node;
     private final ConfigClient client;
     private final EffectViews effects;
-    private final HiddenValues hidden;
-    private final Build build;
+    private final OverriddenSharedValues overridden;
+    private final ApplicationBuild build;
     private final WriteValidator validator;
     private final NameRules names;
     private final OverrideResolver overrideResolver;
 
-    public WriteResponses(Node node, ConfigClient client, UsageReporter usageReporter, Build build) {
+    public WriteResponses(Node node, ConfigClient client, UsageReporter usageReporter, ApplicationBuild build) {
         this.node = node;
         this.client = client;
         this.validator = client.validator();
         this.names = validator.names();
         this.overrideResolver = usageReporter.overrideResolver();
         this.effects = new EffectViews(usageReporter, validator.values(), build,
-                () -> node instanceof MemberNode member ? member.caveats() : Collections.emptySortedMap());
-        this.hidden = new HiddenValues(node, names);
+                () -> node instanceof MemberNode member ? member.buildConstraints() : Collections.emptySortedMap());
+        this.overridden = new OverriddenSharedValues(node, names);
         this.build = build;
     }
 
@@ -87,7 +87,7 @@ public final class WriteResponses {
     private EffectViews.OfWrite effectsOf(CompletedWrite completed) {
         Map<String, @Nullable Property> values = new HashMap<>();
         completed.applied().results().forEach(it -> values.put(it.name(), it.property()));
-        return effects.of(values, completed.verdicts());
+        return effects.of(values, completed.checkResults());
     }
 
     private ObjectNode result(WriteRequest request, Outcome.Result result, long revision, EffectViews.OfWrite write) {
@@ -101,26 +101,27 @@ public final class WriteResponses {
             // If another write has followed, the configuration of this node does not have this property.
             winner = overrideResolver.winner(property, ParsedName.of(property.name()).withoutProfile());
         }
-        ObjectNode view = withEffect(property == null ? Views.removal(result.name(), revision, result.existed())
-                : Views.property(property, names), result.name(), write, winner);
+        ObjectNode view = withEffect(property == null ? PropertyViews.removal(result.name(), revision, result.existed())
+                : PropertyViews.property(property, names), result.name(), write, winner);
         if (property != null) {
             addNotes(request, view, property, !result.existed(), write);
         }
         PlannedChange planned = state.planOf(result.name());
         if (planned != null && planned.revision() == revision) {
-            view.set("planned", Views.planned(planned, names));
+            view.set("planned", PropertyViews.planned(planned, names));
         }
         return view;
     }
 
-    public void addChanges(WriteRequest request, ObjectNode view, Collection<PropertyChange> changes, Verdicts verdicts) {
+    public void addChanges(WriteRequest request, ObjectNode view, Collection<PropertyChange> changes,
+            CombinedCheckResults checkResults) {
         Map<String, @Nullable Property> values = new HashMap<>();
         changes.forEach(it -> values.put(it.name(), it.after()));
-        EffectViews.OfWrite write = effects.of(values, verdicts);
+        EffectViews.OfWrite write = effects.of(values, checkResults);
         ArrayNode list = view.putArray("changes");
         for (PropertyChange change : changes) {
             Property property = change.after();
-            ObjectNode item = withEffect(Views.change(change, names), change.name(), write,
+            ObjectNode item = withEffect(PropertyViews.change(change, names), change.name(), write,
                     property == null ? null : write.winner(property));
             if (property != null) {
                 addNotes(request, item, property, change.before() == null, write);
@@ -136,14 +137,15 @@ public final class WriteResponses {
                 && (FeatureFlags.isValue(property.value()) || view.path("effect").asText().equals("live"))) {
             write.suggestFlag(view, name, isNew, request.caller().rights());
         }
-        hidden.add(view, name, write::after, Stream.concat(Stream.of(build), write.buildsWithProfileOf(name).stream()).toList(),
+        overridden.add(view, name, write::after,
+                Stream.concat(Stream.of(build), write.buildsWithProfileOf(name).stream()).toList(),
                 request.caller().rights());
     }
 
     private ObjectNode withEffect(ObjectNode view, String name, EffectViews.OfWrite write,
             OverrideResolver.@Nullable Winner winner) {
         write.add(view, name, winner);
-        Views.addApproval(view, name, names);
+        PropertyViews.addApproval(view, name, names);
         return validator.needsTrial(name) ? view.put("needsTrial", true) : view;
     }
 
@@ -163,10 +165,10 @@ public final class WriteResponses {
     public Uni<ResponseBuilder> proposed(WriteRequest request, CompletedWrite completed, ObjectNode view) {
         Proposal proposal = Objects.requireNonNull(completed.proposal());
         ClientVisibleState state = node.state().visible();
-        ObjectNode proposed = Views.proposal(proposal, state, names);
+        ObjectNode proposed = PropertyViews.proposal(proposal, state, names);
         Map<String, @Nullable Property> values = new HashMap<>();
         state.differenceOf(proposal).changes().forEach(it -> values.put(it.name(), it.after()));
-        EffectViews.OfWrite write = effects.of(values, completed.verdicts());
+        EffectViews.OfWrite write = effects.of(values, completed.checkResults());
         for (JsonNode change : proposed.path("changes")) {
             Property property = values.get(change.path("name").asText());
             if (property != null) {
@@ -180,13 +182,13 @@ public final class WriteResponses {
     /** As the other method, with what {@code completed} has cancelled, and who could not check it. */
     public Uni<ResponseBuilder> response(WriteRequest request, CompletedWrite completed, int status, long revision,
             ObjectNode view) {
-        EffectViews.addIfAny(view, "unchecked", completed.verdicts().unchecked());
-        EffectViews.addIfAny(view, "partlyChecked", completed.verdicts().partlyChecked());
+        EffectViews.addIfAny(view, "unchecked", completed.checkResults().unchecked());
+        EffectViews.addIfAny(view, "partlyChecked", completed.checkResults().partlyChecked());
         completed.startProblems().forEach(problem -> ReasonViews
                 .add(view.withArray("startProblems").addObject().put("name", problem.name()), "message", problem.reason()));
         if (!completed.cancelled().isEmpty()) {
             ArrayNode list = view.putArray("cancelled");
-            completed.cancelled().forEach(it -> list.add(Views.planned(it, names)));
+            completed.cancelled().forEach(it -> list.add(PropertyViews.planned(it, names)));
         }
         return response(request, status, revision, view);
     }
@@ -219,8 +221,8 @@ public final class WriteResponses {
                         view.putObject("followers").put("count", it.followers()).put("behind", it.behind())
                                 .put("lost", it.lost());
                     }
-                    it.stuck().forEach(stuck -> addRejection(view, stuck.node(),
-                            stuck.application(), stuck.failed(), stuck.names(), request.caller()));
+                    it.stale().forEach(stale -> addRejection(view, stale.node(),
+                            stale.application(), stale.failed(), stale.names(), request.caller()));
                     return view;
                 });
     }
@@ -258,11 +260,11 @@ public final class WriteResponses {
      */
     private static void addRejections(ObjectNode view, NodeId node, List<RejectedValues> rejected, Caller caller) {
         rejected.forEach(
-                it -> addRejection(view, node.value(), null, new FailedPlace(it.place(), it.reason()), it.names(), caller));
+                it -> addRejection(view, node.value(), null, new FailedReader(it.place(), it.reason()), it.names(), caller));
     }
 
     /** @param application of a follower; null for a member, and for this node */
-    private static void addRejection(ObjectNode view, String node, @Nullable String application, FailedPlace failed,
+    private static void addRejection(ObjectNode view, String node, @Nullable String application, FailedReader failed,
             Collection<String> names, Caller caller) {
         List<String> readable = names.stream().filter(it -> caller.rights().cover(Right.READ, it)).toList();
         if (!readable.isEmpty()) {

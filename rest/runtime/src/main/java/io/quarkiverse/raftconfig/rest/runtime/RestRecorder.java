@@ -8,7 +8,7 @@ import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.rest.ApiResource;
-import io.quarkiverse.raftconfig.rest.Console;
+import io.quarkiverse.raftconfig.rest.ConsoleHandler;
 import io.quarkiverse.raftconfig.rest.RequestFilter;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
@@ -44,15 +44,15 @@ public class RestRecorder {
         return context -> Arc.container().instance(RequestFilter.class).get().handleFailure(context);
     }
 
-    /** The handler for the web console. The parameters are those of {@link Console.Site}. */
+    /** The handler for the web console. The parameters are those of {@link ConsoleHandler.Site}. */
     public Handler<RoutingContext> console(String path, Set<String> files, boolean secured) {
-        Console.Site site = new Console.Site(path, files, secured);
-        return context -> Arc.container().instance(Console.class).get().handle(context, site);
+        ConsoleHandler.Site site = new ConsoleHandler.Site(path, files, secured);
+        return context -> Arc.container().instance(ConsoleHandler.class).get().handle(context, site);
     }
 
     /** The handler for the page of the console, if Quarkus could not check credentials before routing. */
     public Handler<RoutingContext> consoleFailure() {
-        return context -> Arc.container().instance(Console.class).get().handleFailure(context);
+        return context -> Arc.container().instance(ConsoleHandler.class).get().handleFailure(context);
     }
 
     public void logAddress(String path) {

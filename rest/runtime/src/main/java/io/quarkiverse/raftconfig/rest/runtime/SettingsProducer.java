@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.rest.access.Roles;
 import io.quarkiverse.raftconfig.rest.applications.TokenSettings;
 import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
 import io.quarkiverse.raftconfig.rest.cluster.DiskSpace;
-import io.quarkiverse.raftconfig.rest.http.WatchTimes;
+import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Rights;
@@ -92,7 +92,7 @@ public class SettingsProducer {
     @Produces
     @Singleton
     @DefaultBean
-    WatchTimes watchTimes() {
-        return WatchTimes.DEFAULTS;
+    StreamIntervals streamIntervals() {
+        return StreamIntervals.DEFAULTS;
     }
 }

@@ -68,9 +68,9 @@ record PropertySources(String application, List<String> profiles, List<String> l
 
     /**
      * @param table only what the client may see
-     * @param keepsKeys as in {@link WholeLists#of}
+     * @param keepsKeys as in {@link SpringListMerger#of}
      */
-    ObjectNode view(ConfigTable table, Dialect dialect, boolean keepsKeys) {
+    ObjectNode view(ConfigTable table, ClientDialect dialect, boolean keepsKeys) {
         ObjectNode view = Json.object().put("name", application);
         profiles.forEach(view.putArray("profiles")::add);
         String label = String.join(",", labels);

@@ -22,12 +22,12 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.rest.access.Caller;
-import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.Views;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
@@ -68,7 +68,7 @@ public final class SpringReads {
         this.confirmed = ReadOptions.LINEARIZABLE.withTimeout(Duration.ofMillis(client.limits().springReadMillis()));
     }
 
-    public Uni<ResponseBuilder> read(Call call, Address address, String application, String profiles, String label) {
+    public Uni<ResponseBuilder> read(ApiCall call, Address address, String application, String profiles, String label) {
         if (label.isEmpty() && FILE.matcher(profiles).matches()) {
             throw Problem.notFound("This API has no files at this path. To get a file, use GET /export?prefix=...");
         }
@@ -82,7 +82,7 @@ public final class SpringReads {
             call.checks().addViolation("label", "must be the beginning of a name without its profile");
         }
         call.throwIfInvalid();
-        Dialect dialect = type.equals(SPRING) ? Dialect.SPRING : Dialect.QUARKUS;
+        ClientDialect dialect = type.equals(SPRING) ? ClientDialect.SPRING : ClientDialect.QUARKUS;
         Uni<ClientVisibleState> read = address == Address.CURRENT ? client.read(confirmed) : newest();
         return read.emitOn(Infrastructure.getDefaultWorkerPool()).flatMap(state -> {
             List<String> unknown = address == Address.LENIENT ? List.of() : sources.unknownLabels(state.table());
@@ -94,7 +94,8 @@ public final class SpringReads {
             Supplier<ResponseBuilder> response = () -> Response
                     .ok(Json.bytes(sources.view(shown, dialect, address == Address.LENIENT)), type);
             long size = shown.properties().values().stream().mapToLong(it -> it.name().length() + it.value().length()).sum();
-            return size > Views.PAGE_BYTES ? responses.large(call.context(), response) : Uni.createFrom().item(response);
+            return size > PropertyViews.PAGE_BYTES ? responses.large(call.context(), response)
+                    : Uni.createFrom().item(response);
         });
     }
 
@@ -116,7 +117,8 @@ public final class SpringReads {
         overrideResolver.inFormerForm(shown).forEach(shown::remove);
         Set<String> lists = new HashSet<>();
         shown.keySet().forEach(name -> lists.addAll(ParsedName.of(name).listsAround()));
-        shown.values().removeIf(it -> lists.contains(it.name()) || names.isProtected(it.name()) || Views.isSecret(it, names));
+        shown.values()
+                .removeIf(it -> lists.contains(it.name()) || names.isProtected(it.name()) || PropertyViews.isSecret(it, names));
         return new ConfigTable(table.revision(), shown);
     }
 }

@@ -1,5 +1,5 @@
 /**
- * What clients of Spring Cloud Config get. {@link PropertySources} builds the response, and {@link Dialect} writes it as
+ * What clients of Spring Cloud Config get. {@link PropertySources} builds the response, and {@link ClientDialect} writes it as
  * each client reads it.
  */
 @NullMarked

@@ -15,9 +15,9 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.rest.access.Selection;
+import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.http.Json;
-import io.quarkiverse.raftconfig.rest.http.Views;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.vertx.core.buffer.Buffer;
 
 /**
@@ -42,7 +42,7 @@ final class EventEncoder {
      * @param revision with changes to names with the prefix of {@code selection} only
      * @return shared, so it must not be changed
      */
-    Buffer change(Revision revision, Selection selection) {
+    Buffer change(Revision revision, PropertySelection selection) {
         List<PropertyChange> selected = !selection.isFiltered() ? revision.changes()
                 : revision.changes().stream().filter(it -> selection.has(it.name())).toList();
         if (selected.size() < revision.changes().size()) {
@@ -61,7 +61,7 @@ final class EventEncoder {
     }
 
     private Buffer change(Revision revision) {
-        return event(Long.toString(revision.revision()), "change", Views.revision(revision, rules));
+        return event(Long.toString(revision.revision()), "change", PropertyViews.revision(revision, rules));
     }
 
     private void cache(Cached key, Buffer event) {
@@ -107,7 +107,7 @@ final class EventEncoder {
         private boolean ended;
 
         /** @param clusterId empty if unknown */
-        WholeState(ConfigSnapshot state, Selection selection, String clusterId, NameRules rules) {
+        WholeState(ConfigSnapshot state, PropertySelection selection, String clusterId, NameRules rules) {
             String revision = Long.toString(state.revision());
             this.rules = rules;
             this.left = state.properties().values().stream().filter(it -> selection.has(it.name())).iterator();
@@ -123,7 +123,7 @@ final class EventEncoder {
             }
             Buffer now = part;
             while (left.hasNext() && now.length() < PART_BYTES) {
-                now.appendString(separator).appendBytes(Json.bytes(Views.property(left.next(), rules)));
+                now.appendString(separator).appendBytes(Json.bytes(PropertyViews.property(left.next(), rules)));
                 separator = ",";
             }
             if (!left.hasNext()) {

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.rest.access.Selection;
+import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.compat.HttpInternals;
-import io.quarkiverse.raftconfig.rest.http.WatchTimes;
-import io.quarkiverse.raftconfig.writes.client.Watch;
+import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
+import io.quarkiverse.raftconfig.writes.client.WatchCursor;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
@@ -33,11 +33,11 @@ final class EventStream {
     private final RoutingContext request;
     private final HttpServerResponse response;
     private final Context context;
-    private final Watch watch;
-    private final Selection selection;
+    private final WatchCursor watch;
+    private final PropertySelection selection;
     private final EventEncoder encoder;
     private final NameRules rules;
-    private final WatchTimes times;
+    private final StreamIntervals intervals;
     private final long expiresAtSeconds;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final CompletableFuture<Void> end = new CompletableFuture<>();
@@ -48,8 +48,8 @@ final class EventStream {
     private long hadRoomNanos = System.nanoTime();
 
     /** @param expiresAtSeconds when the credentials expire, in seconds since 1970, or {@link Long#MAX_VALUE} */
-    EventStream(RoutingContext request, Context context, Watch watch, Selection selection, EventEncoder encoder,
-            NameRules rules, WatchTimes times,
+    EventStream(RoutingContext request, Context context, WatchCursor watch, PropertySelection selection, EventEncoder encoder,
+            NameRules rules, StreamIntervals intervals,
             long expiresAtSeconds) {
         this.request = request;
         this.response = request.response();
@@ -58,7 +58,7 @@ final class EventStream {
         this.selection = selection;
         this.encoder = encoder;
         this.rules = rules;
-        this.times = times;
+        this.intervals = intervals;
         this.expiresAtSeconds = expiresAtSeconds;
     }
 
@@ -68,7 +68,7 @@ final class EventStream {
             return end;
         }
         watch.whenMore(this::wake);
-        timer = context.owner().setPeriodic(times.bookmark().toMillis(), id -> safely(this::sendBookmark));
+        timer = context.owner().setPeriodic(intervals.bookmark().toMillis(), id -> safely(this::sendBookmark));
         if (expiresAtSeconds != Long.MAX_VALUE) {
             long leftMillis = expiresAtSeconds * 1000 - System.currentTimeMillis();
             expiry = context.owner().setTimer(Math.max(1, leftMillis), id -> closed());
@@ -194,7 +194,7 @@ final class EventStream {
             if (snapshot == null) {
                 response.write(EventEncoder.bookmark(watch.revision()));
             }
-        } else if (System.nanoTime() - hadRoomNanos >= TimeUnit.NANOSECONDS.convert(times.stuck())) {
+        } else if (System.nanoTime() - hadRoomNanos >= TimeUnit.NANOSECONDS.convert(intervals.stuck())) {
             closeConnection();
         }
     }

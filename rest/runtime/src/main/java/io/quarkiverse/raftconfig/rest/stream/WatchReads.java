@@ -9,14 +9,14 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.rest.access.Caller;
-import io.quarkiverse.raftconfig.rest.access.Selection;
-import io.quarkiverse.raftconfig.rest.http.Call;
+import io.quarkiverse.raftconfig.rest.access.PropertySelection;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.rest.http.WatchTimes;
+import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
-import io.quarkiverse.raftconfig.writes.client.Watch;
-import io.quarkiverse.raftconfig.writes.client.WatchStart;
+import io.quarkiverse.raftconfig.writes.client.WatchCursor;
+import io.quarkiverse.raftconfig.writes.client.WatchParameters;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpMethod;
@@ -32,19 +32,19 @@ public final class WatchReads {
 
     private final Responses responses;
     private final ConfigClient client;
-    private final WatchTimes times;
+    private final StreamIntervals intervals;
     private final NameRules rules;
     private final EventEncoder encoder;
 
-    public WatchReads(Responses responses, ConfigClient client, WatchTimes times) {
+    public WatchReads(Responses responses, ConfigClient client, StreamIntervals intervals) {
         this.responses = responses;
         this.client = client;
-        this.times = times;
+        this.intervals = intervals;
         this.rules = client.validator().names();
         this.encoder = new EventEncoder(rules);
     }
 
-    public Uni<ResponseBuilder> watch(Call call) {
+    public Uni<ResponseBuilder> watch(ApiCall call) {
         MediaTypes.accepted(call.headers(), MediaTypes.EVENTS);
         String prefix = call.storedPrefix();
         Long from = call.revision("from");
@@ -52,21 +52,22 @@ public final class WatchReads {
         String clusterId = call.checks().matching(CLUSTER_ID, "clusterId", call.get("clusterId"),
                 "must be the id of a cluster");
         ReadOptions options = call.readOptions();
-        Selection selection = Caller.of(call).select(prefix);
+        PropertySelection selection = Caller.of(call).select(prefix);
         if (call.context().request().method().equals(HttpMethod.HEAD)) {
             return Uni.createFrom().item(Response.ok().type(MediaTypes.EVENTS));
         }
         // An EventSource that reconnects sends both: the original URL with from, and the id of its last event.
         Long after = lastEventId == null ? from : lastEventId;
-        return stream(Caller.of(call), selection, after == null ? WatchStart.withSnapshot(prefix, options)
-                : WatchStart.after(after, prefix, options).in(clusterId == null ? "" : clusterId), call.context());
+        return stream(Caller.of(call), selection, after == null ? WatchParameters.withSnapshot(prefix, options)
+                : WatchParameters.after(after, prefix, options).in(clusterId == null ? "" : clusterId), call.context());
     }
 
     /** Completes at the end of the stream; Quarkus REST then ends the response. Fails if the watch can't start. */
-    private Uni<ResponseBuilder> stream(Caller caller, Selection selection, WatchStart start, RoutingContext request) {
-        Watch watch = client.open(start);
+    private Uni<ResponseBuilder> stream(Caller caller, PropertySelection selection, WatchParameters parameters,
+            RoutingContext request) {
+        WatchCursor watch = client.open(parameters);
         Context context = request.vertx().getOrCreateContext();
-        EventStream stream = new EventStream(request, context, watch, selection, encoder, rules, times,
+        EventStream stream = new EventStream(request, context, watch, selection, encoder, rules, intervals,
                 caller.credentialsExpireAtSeconds());
         request.addEndHandler(ended -> stream.closed());
         return Uni.createFrom().completionStage(watch::begin).emitOn(task -> context.runOnContext(on -> task.run()))

@@ -23,41 +23,43 @@ public final class ApplicationCodec {
     static final int TEXT_LENGTH_MAX = 1_000;
     private static final int PLACES_MAX = 100;
     /** By their codes. */
-    private static final List<Inquiry.Topic> TOPICS = List.of(Inquiry.Topic.SCHEMA, Inquiry.Topic.USAGE, Inquiry.Topic.TYPES,
-            Inquiry.Topic.NEXT_START, Inquiry.Topic.NEW_VALUES);
-    private static final List<Effect> EFFECTS = List.of(Effect.LIVE, Effect.RESTART, Effect.UNUSED);
+    private static final List<CheckRequest.Topic> TOPICS = List.of(CheckRequest.Topic.SCHEMA, CheckRequest.Topic.USAGE,
+            CheckRequest.Topic.TYPES,
+            CheckRequest.Topic.NEXT_START, CheckRequest.Topic.NEW_VALUES);
+    private static final List<ChangeEffect> EFFECTS = List.of(ChangeEffect.LIVE, ChangeEffect.RESTART, ChangeEffect.UNUSED);
 
     private ApplicationCodec() {
     }
 
     /** The profiles are part of the second text, because earlier versions pass that on unchanged. */
-    public static void write(ByteWriter out, Build build) {
+    public static void write(ByteWriter out, ApplicationBuild build) {
         out.string(build.application())
                 .string(build.profiles().isEmpty() ? build.schema()
                         : build.schema() + " " + String.join(",", build.profiles()));
     }
 
-    public static Build build(ByteReader in) {
+    public static ApplicationBuild build(ByteReader in) {
         String application = in.string();
         String text = in.string();
-        if (Math.max(application.length(), text.length()) > Build.TEXT_MAX) {
+        if (Math.max(application.length(), text.length()) > ApplicationBuild.TEXT_MAX) {
             throw new MalformedException("a build with a long name");
         }
         String[] parts = text.split(" ", 2);
-        return new Build(application, parts[0], parts.length == 1 ? List.of() : List.of(parts[1].split(",", -1)));
+        return new ApplicationBuild(application, parts[0], parts.length == 1 ? List.of() : List.of(parts[1].split(",", -1)));
     }
 
-    public static void write(ByteWriter out, Inquiry inquiry) {
-        out.u8(TOPICS.indexOf(inquiry.topic())).i64(inquiry.revision()).all(inquiry.changes(), ApplicationCodec::write)
-                .all(inquiry.otherwise(), ApplicationCodec::write).all(inquiry.secrets(), ByteWriter::string)
-                .flag(inquiry.isTemporary()).i64(inquiry.proposal());
+    public static void write(ByteWriter out, CheckRequest checkRequest) {
+        out.u8(TOPICS.indexOf(checkRequest.topic())).i64(checkRequest.revision())
+                .all(checkRequest.changes(), ApplicationCodec::write)
+                .all(checkRequest.otherwise(), ApplicationCodec::write).all(checkRequest.secrets(), ByteWriter::string)
+                .flag(checkRequest.isTemporary()).i64(checkRequest.proposal());
     }
 
     /** Null for a topic of a later version. */
-    public static @Nullable Inquiry inquiry(ByteReader in) {
+    public static @Nullable CheckRequest checkRequest(ByteReader in) {
         int topic = in.u8();
         return topic >= TOPICS.size() ? null
-                : new Inquiry(TOPICS.get(topic), in.natural(), in.all(5, ApplicationCodec::change),
+                : new CheckRequest(TOPICS.get(topic), in.natural(), in.all(5, ApplicationCodec::change),
                         in.all(5, ApplicationCodec::change), new TreeSet<>(in.all(4, ByteReader::string)), in.flag(),
                         in.natural());
     }
@@ -70,40 +72,43 @@ public final class ApplicationCodec {
         return new Change(in.string(), in.optional(ByteReader::string), Expectation.none());
     }
 
-    public static void write(ByteWriter out, Verdict verdict) {
-        writeMap(out.flag(verdict.isComplete()), verdict.findings(), ByteWriter::string, ApplicationCodec::write);
+    public static void write(ByteWriter out, CheckResult checkResult) {
+        writeMap(out.flag(checkResult.isComplete()), checkResult.propertyResults(), ByteWriter::string,
+                ApplicationCodec::write);
     }
 
-    public static Verdict verdict(ByteReader in) {
-        return new Verdict(in.flag(), map(in, ByteReader::string, ApplicationCodec::finding));
+    public static CheckResult checkResult(ByteReader in) {
+        return new CheckResult(in.flag(), map(in, ByteReader::string, ApplicationCodec::propertyResult));
     }
 
-    private static void write(ByteWriter out, Finding finding) {
-        Usage usage = finding.usage();
+    private static void write(ByteWriter out, PropertyCheckResult propertyResult) {
+        PropertyUsage usage = propertyResult.usage();
         out.u8(EFFECTS.indexOf(usage.effect())).all(usage.keptBy(), ByteWriter::string)
                 .all(usage.ignoredBy(), ByteWriter::string).optional(usage.didYouMean(), ByteWriter::string)
                 .optional(usage.shadowedBy(), (to, it) -> to.string(it.name()).string(it.source()).i32(it.ordinal()));
-        out.flag(finding.needsRestart()).optional(finding.whyUnknown(), ByteWriter::string)
-                .optional(finding.whyUnused(), ByteWriter::string).flag(finding.isEffective())
-                .all(finding.rejectedBy(), ApplicationCodec::write);
+        out.flag(propertyResult.needsRestart()).optional(propertyResult.whyUnknown(), ByteWriter::string)
+                .optional(propertyResult.whyUnused(), ByteWriter::string).flag(propertyResult.isEffective())
+                .all(propertyResult.rejectedBy(), ApplicationCodec::write);
     }
 
-    private static Finding finding(ByteReader in) {
-        Usage usage = new Usage(constant(EFFECTS, in), texts(in), texts(in), in.optional(ApplicationCodec::text),
-                in.optional(from -> new Usage.Shadow(text(from), text(from), from.i32())));
-        return new Finding(usage, in.flag(), in.optional(ApplicationCodec::text), in.optional(ApplicationCodec::text),
-                in.flag(), in.all(8, ApplicationCodec::failedPlace));
+    private static PropertyCheckResult propertyResult(ByteReader in) {
+        PropertyUsage usage = new PropertyUsage(constant(EFFECTS, in), texts(in), texts(in),
+                in.optional(ApplicationCodec::text),
+                in.optional(from -> new PropertyUsage.Shadow(text(from), text(from), from.i32())));
+        return new PropertyCheckResult(usage, in.flag(), in.optional(ApplicationCodec::text),
+                in.optional(ApplicationCodec::text),
+                in.flag(), in.all(8, ApplicationCodec::failedReader));
     }
 
-    private static void write(ByteWriter out, FailedPlace failed) {
+    private static void write(ByteWriter out, FailedReader failed) {
         out.string(failed.place()).string(failed.reason());
     }
 
-    private static FailedPlace failedPlace(ByteReader in) {
-        return new FailedPlace(text(in), text(in));
+    private static FailedReader failedReader(ByteReader in) {
+        return new FailedReader(text(in), text(in));
     }
 
-    public static void write(ByteWriter out, Description description) {
+    public static void write(ByteWriter out, SchemaDescription description) {
         out.all(description.declarations(),
                 (to, it) -> to.string(it.name()).string(it.type()).string(it.allowed()).flag(it.isOptional())
                         .u8(EFFECTS.indexOf(it.effect())).string(it.declaredBy()).flag(it.isSecret()).flag(it.isOtherName())
@@ -111,73 +116,73 @@ public final class ApplicationCodec {
         out.all(description.mappings(), (to, it) -> to.string(it.prefix()).string(it.declaredBy()));
     }
 
-    public static Description description(ByteReader in) {
-        return new Description(in.all(28, ApplicationCodec::declared),
-                in.all(8, from -> new Description.Mapping(text(from), text(from))));
+    public static SchemaDescription description(ByteReader in) {
+        return new SchemaDescription(in.all(28, ApplicationCodec::declared),
+                in.all(8, from -> new SchemaDescription.Mapping(text(from), text(from))));
     }
 
-    public static void write(ByteWriter out, Description.Deployed deployed) {
+    public static void write(ByteWriter out, SchemaDescription.Deployed deployed) {
         out.string(deployed.name()).optional(deployed.value(), ByteWriter::string).string(deployed.source())
                 .i32(deployed.ordinal());
     }
 
-    public static Description.Deployed deployed(ByteReader in) {
-        return new Description.Deployed(text(in), in.optional(ByteReader::string), text(in), in.i32());
+    public static SchemaDescription.Deployed deployed(ByteReader in) {
+        return new SchemaDescription.Deployed(text(in), in.optional(ByteReader::string), text(in), in.i32());
     }
 
-    private static Description.Declared declared(ByteReader in) {
-        return new Description.Declared(text(in), text(in), text(in), in.flag(), constant(EFFECTS, in), text(in),
+    private static SchemaDescription.Declared declared(ByteReader in) {
+        return new SchemaDescription.Declared(text(in), text(in), text(in), in.flag(), constant(EFFECTS, in), text(in),
                 in.flag(), in.flag(), in.all(4, ApplicationCodec::text), in.all(4, ApplicationCodec::text), Map.of());
     }
 
     /** A declaration can't get more fields, because others follow it. So these are appended to the whole answer. */
-    public static void writeValueTypes(ByteWriter out, Description description) {
+    public static void writeValueTypes(ByteWriter out, SchemaDescription description) {
         description.declarations().forEach(it -> ReasonCodec.writeArguments(out, it.valueType()));
     }
 
-    public static Description withValueTypes(ByteReader in, Description description) {
-        List<Description.Declared> declarations = new ArrayList<>();
+    public static SchemaDescription withValueTypes(ByteReader in, SchemaDescription description) {
+        List<SchemaDescription.Declared> declarations = new ArrayList<>();
         description.declarations().forEach(it -> declarations.add(it.with(ReasonCodec.readArguments(in))));
-        return new Description(declarations, description.mappings(), description.deployed());
+        return new SchemaDescription(declarations, description.mappings(), description.deployed());
     }
 
-    public static void write(ByteWriter out, Outdated outdated) {
+    public static void write(ByteWriter out, OutdatedInstances outdated) {
         writeMap(out.i64(outdated.instances()), outdated.byName(), ByteWriter::string, ByteWriter::i64);
     }
 
-    public static Outdated outdated(ByteReader in) {
-        return new Outdated(in.natural(), map(in, ByteReader::string, ByteReader::natural));
+    public static OutdatedInstances outdated(ByteReader in) {
+        return new OutdatedInstances(in.natural(), map(in, ByteReader::string, ByteReader::natural));
     }
 
-    public static void write(ByteWriter out, Caveats caveats) {
-        writeMap(out, caveats.held(), ByteWriter::string, ByteWriter::string);
-        out.all(caveats.keys(), ByteWriter::i32);
+    public static void write(ByteWriter out, BuildConstraints buildConstraints) {
+        writeMap(out, buildConstraints.held(), ByteWriter::string, ByteWriter::string);
+        out.all(buildConstraints.keys(), ByteWriter::i32);
     }
 
-    public static Caveats caveats(ByteReader in) {
-        return new Caveats(map(in, ByteReader::string, ByteReader::string), new TreeSet<>(in.all(4, ByteReader::i32)));
+    public static BuildConstraints buildConstraints(ByteReader in) {
+        return new BuildConstraints(map(in, ByteReader::string, ByteReader::string), new TreeSet<>(in.all(4, ByteReader::i32)));
     }
 
-    public static void write(ByteWriter out, StuckPlace stuck) {
-        out.string(stuck.node()).string(stuck.application()).field(stuck.failed(), ApplicationCodec::write)
-                .all(stuck.names(), ByteWriter::string);
+    public static void write(ByteWriter out, StaleReader stale) {
+        out.string(stale.node()).string(stale.application()).field(stale.failed(), ApplicationCodec::write)
+                .all(stale.names(), ByteWriter::string);
     }
 
-    public static StuckPlace stuckPlace(ByteReader in) {
-        return new StuckPlace(text(in), text(in), failedPlace(in), texts(in));
+    public static StaleReader staleReader(ByteReader in) {
+        return new StaleReader(text(in), text(in), failedReader(in), texts(in));
     }
 
     /** A finding can't get more fields, because others follow it. So this is appended to the whole answer. */
-    public static void writeRemaining(ByteWriter out, Verdict verdict) {
-        writeMap(out, verdict.remaining(), ByteWriter::string, (to, elements) -> to.all(elements, ByteWriter::string));
+    public static void writeRemaining(ByteWriter out, CheckResult checkResult) {
+        writeMap(out, checkResult.remaining(), ByteWriter::string, (to, elements) -> to.all(elements, ByteWriter::string));
     }
 
-    public static Verdict withRemaining(ByteReader in, Verdict verdict) {
-        return verdict.withRemaining(map(in, ByteReader::string, ApplicationCodec::texts));
+    public static CheckResult withRemaining(ByteReader in, CheckResult checkResult) {
+        return checkResult.withRemaining(map(in, ByteReader::string, ApplicationCodec::texts));
     }
 
     /** The lowest version that has fields for all values of {@code census}. */
-    public static int version(SortedMap<Build, Instances> census) {
+    public static int version(SortedMap<ApplicationBuild, BuildInstances> census) {
         if (census.values().stream().anyMatch(instances -> !instances.credentials().isEmpty())) {
             return 4;
         } else if (census.values().stream().anyMatch(instances -> !instances.warnings().isEmpty())) {
@@ -187,11 +192,11 @@ public final class ApplicationCodec {
                 .anyMatch(instances -> !instances.rejectedNames().isEmpty() || !instances.startupValues().isEmpty()) ? 2 : 1;
     }
 
-    public static void writeCensus(ByteWriter out, SortedMap<Build, Instances> census) {
+    public static void writeCensus(ByteWriter out, SortedMap<ApplicationBuild, BuildInstances> census) {
         writeMap(out, census, ApplicationCodec::write, ApplicationCodec::write);
         int version = version(census);
         if (version >= 2) {
-            for (Instances instances : census.values()) {
+            for (BuildInstances instances : census.values()) {
                 writeMap(out, instances.rejectedNames(), ApplicationCodec::write,
                         (to, names) -> to.all(names, ByteWriter::string));
                 writeMap(out, instances.startupValues(), ByteWriter::string, ByteWriter::string);
@@ -205,11 +210,11 @@ public final class ApplicationCodec {
         }
     }
 
-    public static SortedMap<Build, Instances> census(ByteReader in, int version) {
-        SortedMap<Build, Instances> builds = map(in, ApplicationCodec::build, ApplicationCodec::instances);
+    public static SortedMap<ApplicationBuild, BuildInstances> census(ByteReader in, int version) {
+        SortedMap<ApplicationBuild, BuildInstances> builds = map(in, ApplicationCodec::build, ApplicationCodec::instances);
         if (version >= 2) {
             builds.replaceAll((build, instances) -> instances.with(
-                    map(in, ApplicationCodec::failedPlace, from -> from.all(4, ApplicationCodec::text)),
+                    map(in, ApplicationCodec::failedReader, from -> from.all(4, ApplicationCodec::text)),
                     map(in, ApplicationCodec::text, ApplicationCodec::text)));
         }
         if (version >= 3) {
@@ -222,15 +227,15 @@ public final class ApplicationCodec {
         return builds;
     }
 
-    private static void write(ByteWriter out, Instances instances) {
+    private static void write(ByteWriter out, BuildInstances instances) {
         out.i64(instances.count()).i64(instances.lowestRevision()).field(instances.outdated(), ApplicationCodec::write)
                 .all(instances.outdatedNodes(), ByteWriter::string);
         writeMap(out, instances.failed(), ApplicationCodec::write, ByteWriter::i64);
     }
 
-    private static Instances instances(ByteReader in) {
-        return new Instances(in.natural(), in.natural(), outdated(in), in.all(4, ApplicationCodec::text),
-                map(in, ApplicationCodec::failedPlace, ByteReader::natural));
+    private static BuildInstances instances(ByteReader in) {
+        return new BuildInstances(in.natural(), in.natural(), outdated(in), in.all(4, ApplicationCodec::text),
+                map(in, ApplicationCodec::failedReader, ByteReader::natural));
     }
 
     public static <K, V> void writeMap(ByteWriter out, SortedMap<K, V> map, BiConsumer<ByteWriter, K> key,

@@ -1,10 +1,11 @@
 /**
- * What applications are asked and what they answer, as immutable records. Start reading at {@link Inquiry}.
+ * What applications are asked and what they answer, as immutable records. Start reading at {@link CheckRequest}.
  * <ul>
- * <li>A {@link Build} gets an {@link Inquiry}. It answers with a {@link Verdict}, which has a {@link Finding} for each name, or
- * with a {@link Description} of what it declares.
- * <li>{@link Verdicts} has the answers of all builds about one write.
- * <li>{@link Instances} and {@link Caveats} are what the instances of a build report without being asked.
+ * <li>A {@link ApplicationBuild} gets an {@link CheckRequest}. It answers with a {@link CheckResult}, which has a
+ * {@link PropertyCheckResult} for each name, or
+ * with a {@link SchemaDescription} of what it declares.
+ * <li>{@link CombinedCheckResults} has the answers of all builds about one write.
+ * <li>{@link BuildInstances} and {@link BuildConstraints} are what the instances of a build report without being asked.
  * </ul>
  * These records travel between nodes, and {@link ApplicationCodec} has their bytes. No answer has the value of a property.
  * {@code cluster.follow} puts them into frames, so this package is as pure as that one, and {@code ArchitectureTest} keeps it

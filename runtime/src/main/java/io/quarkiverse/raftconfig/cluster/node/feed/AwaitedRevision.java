@@ -56,7 +56,7 @@ final class AwaitedRevision {
     void received(long link, FeedFrame.Answer answer, boolean mayServe) {
         if (answer.id() == id && answer.response() instanceof FeedResponse.Awaited awaited && open.remove(link) != null) {
             answered = answered
-                    .and(mayServe ? awaited : new FeedResponse.Awaited(1, Math.min(1, awaited.behind()), 0, awaited.stuck()));
+                    .and(mayServe ? awaited : new FeedResponse.Awaited(1, Math.min(1, awaited.behind()), 0, awaited.stale()));
         }
     }
 

@@ -18,11 +18,11 @@ import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.Followers;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.Outdated;
+import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedProtocol;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
@@ -33,7 +33,7 @@ import io.quarkiverse.raftconfig.cluster.follow.FollowerIdentity;
 import io.quarkiverse.raftconfig.cluster.follow.FrameFragmenter;
 import io.quarkiverse.raftconfig.cluster.follow.ReturnAddress;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
-import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
+import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
@@ -41,9 +41,9 @@ import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /**
  * Carries the frames between {@link FeedProtocol} and the links of the followers. Lives on its loop, except for
- * {@link Followers}.
+ * {@link ConnectedFollowers}.
  */
-final class FeedServer implements Followers {
+final class FeedServer implements ConnectedFollowers {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".node.feed.FeedServer");
     private static final long TICK_MILLIS = FeedTiming.ALIVE_MILLIS / 2;
     private static final long TICK_MILLIS_WHILE_AWAITED = 50;
@@ -53,7 +53,7 @@ final class FeedServer implements Followers {
 
     private final BiConsumer<FeedLink, FollowInput.Ask> questions;
     private final Map<Long, FeedLink> links = new ConcurrentSkipListMap<>();
-    private final Alarm tick;
+    private final ReschedulableTimer tick;
     private final List<AwaitedRevision> waits = new ArrayList<>();
     /** Questions to followers, by link and id. */
     private final Map<ReturnAddress, Asked> asked = new HashMap<>();
@@ -66,9 +66,9 @@ final class FeedServer implements Followers {
     private volatile boolean stopped;
     // Views of the census, for other threads.
     private volatile FeedFrame.Report below = FeedFrame.Report.NONE;
-    private volatile Outdated outdated = Outdated.NONE;
-    private volatile SortedSet<Build> builds = Collections.emptySortedSet();
-    private volatile SortedMap<Build, Caveats> caveats = Collections.emptySortedMap();
+    private volatile OutdatedInstances outdated = OutdatedInstances.NONE;
+    private volatile SortedSet<ApplicationBuild> builds = Collections.emptySortedSet();
+    private volatile SortedMap<ApplicationBuild, BuildConstraints> buildConstraints = Collections.emptySortedMap();
 
     private record Asked(FeedRequest.Check question, long deadlineMillis, CompletableFuture<FeedResponse> answer) {
     }
@@ -81,7 +81,7 @@ final class FeedServer implements Followers {
         this.feedProtocol = feedProtocol;
 
         this.questions = questions;
-        this.tick = new Alarm(loop, () -> {
+        this.tick = new ReschedulableTimer(loop, () -> {
             updateBuilds();
             serveAll();
         });
@@ -170,10 +170,10 @@ final class FeedServer implements Followers {
 
     /** Only now and then: a follower must not make the members announce builds all the time. */
     private void updateBuilds() {
-        SortedSet<Build> now = feedProtocol.census().builds();
-        SortedMap<Build, Caveats> caveatsNow = feedProtocol.census().caveats();
-        if (!now.equals(builds) || !caveatsNow.equals(caveats)) {
-            caveats = caveatsNow;
+        SortedSet<ApplicationBuild> now = feedProtocol.census().builds();
+        SortedMap<ApplicationBuild, BuildConstraints> constraintsNow = feedProtocol.census().buildConstraints();
+        if (!now.equals(builds) || !constraintsNow.equals(buildConstraints)) {
+            buildConstraints = constraintsNow;
             builds = now;
             onNewBuilds.run();
         }
@@ -189,14 +189,14 @@ final class FeedServer implements Followers {
     }
 
     @Override
-    public Outdated outdated() {
+    public OutdatedInstances outdated() {
         return outdated;
     }
 
     @Override
     public CompletionStage<FeedResponse.Awaited> await(long revision, long timeoutMillis) {
         if (stopped) {
-            return Followers.NONE.await(revision, timeoutMillis);
+            return ConnectedFollowers.NONE.await(revision, timeoutMillis);
         }
         CompletableFuture<FeedResponse.Awaited> answer = new CompletableFuture<>();
         loop.execute(() -> {
@@ -207,18 +207,18 @@ final class FeedServer implements Followers {
     }
 
     @Override
-    public SortedSet<Build> builds() {
+    public SortedSet<ApplicationBuild> builds() {
         return builds;
     }
 
     @Override
-    public SortedMap<Build, Caveats> caveats() {
-        return caveats;
+    public SortedMap<ApplicationBuild, BuildConstraints> buildConstraints() {
+        return buildConstraints;
     }
 
     @Override
     public CompletionStage<FeedFrame.Census> instances() {
-        return stopped ? Followers.NONE.instances()
+        return stopped ? ConnectedFollowers.NONE.instances()
                 : CompletableFuture.supplyAsync(feedProtocol.census()::instances, loop::execute);
     }
 
@@ -255,7 +255,7 @@ final class FeedServer implements Followers {
     @Override
     public CompletionStage<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
         if (stopped) {
-            return Followers.NONE.ask(question, timeoutMillis);
+            return ConnectedFollowers.NONE.ask(question, timeoutMillis);
         }
         CompletableFuture<FeedResponse> answer = new CompletableFuture<>();
         loop.execute(() -> ask(new Asked(question, loop.nowMillis() + timeoutMillis, answer)));
@@ -269,11 +269,11 @@ final class FeedServer implements Followers {
                 leftMillis > 0 ? feedProtocol.ask(id, leftMillis, pending.question) : ReturnAddress.OWN, id);
         FeedLink link = links.get(returnAddress.link());
         if (link == null) {
-            pending.answer.complete(Application.NOT_CHECKED);
+            pending.answer.complete(QueryableApplication.NOT_CHECKED);
             return;
         }
         asked.put(returnAddress, pending);
-        loop.schedule(leftMillis, () -> answered(returnAddress, Application.NOT_CHECKED));
+        loop.schedule(leftMillis, () -> answered(returnAddress, QueryableApplication.NOT_CHECKED));
         serve(returnAddress.link(), link);
     }
 
@@ -318,6 +318,6 @@ final class FeedServer implements Followers {
         stopped = true;
         tick.cancel();
         waits.forEach(AwaitedRevision::complete);
-        List.copyOf(asked.keySet()).forEach(it -> answered(it, Application.NOT_CHECKED));
+        List.copyOf(asked.keySet()).forEach(it -> answered(it, QueryableApplication.NOT_CHECKED));
     }
 }

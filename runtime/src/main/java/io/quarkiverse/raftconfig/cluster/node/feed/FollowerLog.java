@@ -15,14 +15,14 @@ final class FollowerLog {
     private static final long LOST_MILLIS = 5_000;
 
     private final String nodeId;
-    private final Sources sources;
+    private final SourceConnections sources;
     private @Nullable FeedStatus last;
     /** Until then, the start of the node logs what it waits for. */
     private boolean hasFollowed;
     private boolean isLost;
     private boolean isRejected;
 
-    FollowerLog(String nodeId, Sources sources) {
+    FollowerLog(String nodeId, SourceConnections sources) {
         this.nodeId = nodeId;
         this.sources = sources;
     }

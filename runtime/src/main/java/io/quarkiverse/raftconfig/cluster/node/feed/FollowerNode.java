@@ -9,14 +9,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.Application;
-import io.quarkiverse.raftconfig.cluster.ask.Applications;
-import io.quarkiverse.raftconfig.cluster.ask.Followers;
-import io.quarkiverse.raftconfig.cluster.ask.model.Caveats;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedPlace;
-import io.quarkiverse.raftconfig.cluster.ask.model.Instances;
-import io.quarkiverse.raftconfig.cluster.ask.model.StuckPlace;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
+import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
+import io.quarkiverse.raftconfig.cluster.ask.model.StaleReader;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedProtocol;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
@@ -30,9 +30,9 @@ import io.quarkiverse.raftconfig.cluster.follow.FollowerProtocol;
 import io.quarkiverse.raftconfig.cluster.follow.FrameFragmenter;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
-import io.quarkiverse.raftconfig.cluster.node.host.Deadlines;
-import io.quarkiverse.raftconfig.cluster.node.host.Notifier;
+import io.quarkiverse.raftconfig.cluster.node.host.ListenerNotifier;
+import io.quarkiverse.raftconfig.cluster.node.host.RequestDeadlines;
+import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
 import io.quarkiverse.raftconfig.cluster.node.host.StateWaits;
 import io.quarkiverse.raftconfig.cluster.node.trial.ParticipantHost;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
@@ -76,13 +76,13 @@ public final class FollowerNode implements Node {
     private final NodeEventLoop loop;
     private final FeedProtocol feedProtocol;
     private final FeedServer server;
-    private final Sources sources;
+    private final SourceConnections sources;
     private final FollowerLog log;
-    private final Notifier notifier;
-    private final Deadlines deadlines;
+    private final ListenerNotifier notifier;
+    private final RequestDeadlines deadlines;
     private final StateWaits waits;
-    private final Alarm wake;
-    private final Questions questions;
+    private final ReschedulableTimer wake;
+    private final FeedRequestSender requests;
     private final ParticipantHost participant;
     private final CompletableFuture<Void> firstState = new CompletableFuture<>();
     private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
@@ -90,8 +90,8 @@ public final class FollowerNode implements Node {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final long startedAtMillis;
     private @Nullable FollowerProtocol followerProtocol;
-    private @Nullable Application application;
-    private @Nullable Caveats caveats;
+    private @Nullable QueryableApplication application;
+    private @Nullable BuildConstraints buildConstraints;
     private volatile @Nullable FeedStatus feedStatus;
     private volatile boolean stopping;
 
@@ -132,14 +132,14 @@ public final class FollowerNode implements Node {
         this.startedAtMillis = loop.nowMillis();
         this.feedProtocol = new FeedProtocol(followersMax, tokens);
         this.server = new FeedServer(loop, feedProtocol, this::forward);
-        this.sources = new Sources(loop, ports.transport(), this::step, this::asked);
+        this.sources = new SourceConnections(loop, ports.transport(), this::step, this::asked);
         this.log = new FollowerLog(self.value(), sources);
-        this.questions = new Questions(loop, this::step);
+        this.requests = new FeedRequestSender(loop, this::step);
         this.participant = new ParticipantHost(self.value(), unaffiliated.storageId().low(), loop);
-        this.notifier = new Notifier(ports.executors().notifier(), self);
-        this.deadlines = new Deadlines(loop);
+        this.notifier = new ListenerNotifier(ports.executors().notifier(), self);
+        this.deadlines = new RequestDeadlines(loop);
         this.waits = new StateWaits(deadlines);
-        this.wake = new Alarm(loop, () -> step(new FollowInput.TimePassed()));
+        this.wake = new ReschedulableTimer(loop, () -> step(new FollowInput.TimePassed()));
     }
 
     /**
@@ -173,15 +173,15 @@ public final class FollowerNode implements Node {
         }
         sources.beginWith(settings.addresses());
         followerProtocol = new FollowerProtocol(settings, feedProtocol, random);
-        questions.begin();
+        requests.begin();
         announce();
     }
 
     private void announce() {
         if (followerProtocol != null && application != null) {
             followerProtocol.runs(application.build());
-            if (caveats != null) {
-                followerProtocol.reportCaveats(caveats);
+            if (buildConstraints != null) {
+                followerProtocol.reportConstraints(buildConstraints);
             }
         }
         step(new FollowInput.TimePassed());
@@ -200,11 +200,11 @@ public final class FollowerNode implements Node {
         }
         log.update(loop.nowMillis(), now, current.hasSource());
         if (sources.isWithdrawn()) {
-            firstState.completeExceptionally(new IllegalStateException(Sources.WITHDRAWN));
-            caughtUp.completeExceptionally(new IllegalStateException(Sources.WITHDRAWN));
+            firstState.completeExceptionally(new IllegalStateException(SourceConnections.WITHDRAWN));
+            caughtUp.completeExceptionally(new IllegalStateException(SourceConnections.WITHDRAWN));
         }
         for (FollowEffects.Answered answer : effects.answers()) {
-            if (!questions.answered(answer)) {
+            if (!requests.answered(answer)) {
                 feedProtocol.answer(loop.nowMillis(), answer.returnAddress(), answer.response());
             }
         }
@@ -230,7 +230,7 @@ public final class FollowerNode implements Node {
             followerProtocol.stay(loop.nowMillis());
             FrameFragmenter.of(participant.onTry(request, server)).forEach(source::send);
         } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
-            answer(source, ask, Applications.answer(application, server, check, ask.timeoutMillis()));
+            answer(source, ask, RunningApplications.answer(application, server, check, ask.timeoutMillis()));
         } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Await await) {
             long timeoutMillis = FeedRequest.Await.shorter(ask.timeoutMillis());
             answer(source, ask, awaitHere(await.revision(), timeoutMillis)
@@ -245,26 +245,26 @@ public final class FollowerNode implements Node {
 
     /** Completes when the application on this node uses {@code revision} or has failed to, or at the timeout. */
     private CompletionStage<FeedResponse.Awaited> awaitHere(long revision, long timeoutMillis) {
-        Application here = application;
+        QueryableApplication here = application;
         CompletableFuture<FeedResponse.Awaited> result = awaitRevision(revision, timeoutMillis)
-                .thenCompose(state -> here == null ? CompletableFuture.completedFuture(List.<StuckPlace> of())
-                        : stuckPlaces(here, revision))
-                .handle((stuck, failure) -> failure != null ? BEHIND
-                        : new FeedResponse.Awaited(1, stuck.isEmpty() ? 0 : 1, 0, stuck))
+                .thenCompose(state -> here == null ? CompletableFuture.completedFuture(List.<StaleReader> of())
+                        : staleReaders(here, revision))
+                .handle((stale, failure) -> failure != null ? BEHIND
+                        : new FeedResponse.Awaited(1, stale.isEmpty() ? 0 : 1, 0, stale))
                 .toCompletableFuture();
         NodeEventLoop.Timer timer = loop.schedule(timeoutMillis, () -> result.complete(BEHIND));
         return result.whenComplete((awaited, failure) -> timer.cancel());
     }
 
-    private CompletableFuture<List<StuckPlace>> stuckPlaces(Application here, long revision) {
+    private CompletableFuture<List<StaleReader>> staleReaders(QueryableApplication here, long revision) {
         return here.catchUpWith(revision).thenApply(rejected -> rejected.stream()
-                .map(it -> new StuckPlace(unaffiliated.nodeId().value(), here.build().application(),
-                        new FailedPlace(it.place(), it.reason()), List.copyOf(it.names())))
+                .map(it -> new StaleReader(unaffiliated.nodeId().value(), here.build().application(),
+                        new FailedReader(it.place(), it.reason()), List.copyOf(it.names())))
                 .toList());
     }
 
     @Override
-    public void runs(Application application) {
+    public void runs(QueryableApplication application) {
         participant.runs(application);
         loop.execute(() -> {
             this.application = application;
@@ -273,15 +273,15 @@ public final class FollowerNode implements Node {
     }
 
     @Override
-    public void reportCaveats(Caveats own) {
+    public void reportConstraints(BuildConstraints own) {
         loop.execute(() -> {
-            caveats = own;
+            buildConstraints = own;
             announce();
         });
     }
 
     /** Reports to the members whether the application needs a restart, and which beans have failed. */
-    public void reportCondition(Instances condition) {
+    public void reportCondition(BuildInstances condition) {
         loop.execute(() -> {
             if (followerProtocol != null) {
                 followerProtocol.reportCondition(condition);
@@ -346,13 +346,13 @@ public final class FollowerNode implements Node {
     }
 
     @Override
-    public Followers followers() {
+    public ConnectedFollowers followers() {
         return server;
     }
 
     @Override
     public CompletionStage<FeedResponse.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
-        return questions.ask(new FeedRequest.Await(revision), timeoutMillis, FeedResponse.Awaited.class)
+        return requests.ask(new FeedRequest.Await(revision), timeoutMillis, FeedResponse.Awaited.class)
                 .exceptionallyCompose(failure -> server.await(revision, 0));
     }
 
@@ -368,12 +368,12 @@ public final class FollowerNode implements Node {
 
     @Override
     public CompletionStage<Outcome> propose(Command command, long timeoutMillis) {
-        return propose(command, timeoutMillis, verdicts -> {
+        return propose(command, timeoutMillis, checkResults -> {
         });
     }
 
-    /** @param verdicts gets those of the applications that the member has asked */
-    public CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<Verdicts> verdicts) {
+    /** @param checkResults gets those of the applications that the member has asked */
+    public CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<CombinedCheckResults> checkResults) {
         FeedStatus now = feedStatus;
         if (!(command instanceof StampedCommand write)) {
             return failed(RequestFailure.CONFLICT, "this node is a follower: send the request to a member");
@@ -383,15 +383,15 @@ public final class FollowerNode implements Node {
         Command named = write.named(unaffiliated.nodeId().value() + FeedRequest.Write.NAME_END + write.by());
         FeedRequest request = new FeedRequest.Write(now.cluster(), Bytes.wrap(CommandCodec.encode(named)));
         return ports.times()
-                .write(span -> questions.ask(request, timeoutMillis, FeedResponse.Written.class).thenApply(written -> {
-                    verdicts.accept(written.verdicts());
+                .write(span -> requests.ask(request, timeoutMillis, FeedResponse.Written.class).thenApply(written -> {
+                    checkResults.accept(written.checkResults());
                     return OutcomeCodec.decode(written.outcome().toArray());
                 }));
     }
 
     @Override
     public CompletionStage<PublishedState> readLinearizable(long timeoutMillis) {
-        return read(null, timeoutMillis, verdicts -> {
+        return read(null, timeoutMillis, checkResults -> {
         });
     }
 
@@ -399,20 +399,21 @@ public final class FollowerNode implements Node {
      * As {@link #readLinearizable}, for a dry run of {@code write}. Members accept only some writes of a follower, so this also
      * fails as {@link #propose} would: of kind {@code CONFLICT}.
      *
-     * @param verdicts gets those of the applications that the member has asked
+     * @param checkResults gets those of the applications that the member has asked
      */
     public CompletionStage<PublishedState> readForDryRun(StampedCommand write, long timeoutMillis,
-            Consumer<Verdicts> verdicts) {
+            Consumer<CombinedCheckResults> checkResults) {
         // Members accept only writes that can be repeated.
         StampedCommand sent = write.idempotencyKey() == null ? new SessionCommand(0, 0, 0, write) : write;
-        return read(Bytes.wrap(CommandCodec.encode(sent)), timeoutMillis, verdicts);
+        return read(Bytes.wrap(CommandCodec.encode(sent)), timeoutMillis, checkResults);
     }
 
-    private CompletionStage<PublishedState> read(@Nullable Bytes dryRun, long timeoutMillis, Consumer<Verdicts> verdicts) {
+    private CompletionStage<PublishedState> read(@Nullable Bytes dryRun, long timeoutMillis,
+            Consumer<CombinedCheckResults> checkResults) {
         return ports.times()
-                .read(() -> questions.ask(new FeedRequest.Read(dryRun), timeoutMillis, FeedResponse.ReadAt.class)
+                .read(() -> requests.ask(new FeedRequest.Read(dryRun), timeoutMillis, FeedResponse.ReadAt.class)
                         .thenApply(read -> {
-                            verdicts.accept(read.verdicts());
+                            checkResults.accept(read.checkResults());
                             return state();
                         }));
     }
@@ -483,12 +484,12 @@ public final class FollowerNode implements Node {
 
     @Override
     public int writesInProgress() {
-        return questions.writesInProgress();
+        return requests.writesInProgress();
     }
 
     @Override
     public int readsInProgress() {
-        return questions.readsInProgress();
+        return requests.readsInProgress();
     }
 
     @Override
@@ -505,7 +506,7 @@ public final class FollowerNode implements Node {
             stopping = true;
             wake.cancel();
             server.stop();
-            questions.stop(STOPPED);
+            requests.stop(STOPPED);
             waits.endAll(STOPPED);
             FeedStatus last = feedStatus;
             if (last != null && followerProtocol != null) {

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.Followers;
-import io.quarkiverse.raftconfig.cluster.ask.model.Verdicts;
+import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.follow.ClusterRevision;
 import io.quarkiverse.raftconfig.cluster.follow.FeedProtocol;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
 import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
-import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
+import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
@@ -44,11 +44,11 @@ public final class MemberFeed {
     private final RaftNode node;
     private final NodeEventLoop loop;
     private final FeedTransport transport;
-    private final FollowersWrites writes;
+    private final FollowerWritePolicy writePolicy;
     private final int followersMax;
     private final FeedProtocol feedProtocol;
     private final FeedServer server;
-    private final Alarm tick;
+    private final ReschedulableTimer tick;
     private final AtomicBoolean isPublishQueued = new AtomicBoolean();
     private int limit;
     private long confirmedAtMillis;
@@ -60,17 +60,18 @@ public final class MemberFeed {
      * @param followersMax how many followers are served directly
      * @param tokens null without {@code peer.secret}
      */
-    public MemberFeed(RaftNode node, NodeEventLoop loop, FeedTransport transport, FollowersWrites writes, int followersMax,
+    public MemberFeed(RaftNode node, NodeEventLoop loop, FeedTransport transport, FollowerWritePolicy writePolicy,
+            int followersMax,
             @Nullable TokenAuthority tokens) {
         this.node = node;
         this.loop = loop;
         this.transport = transport;
-        this.writes = writes;
+        this.writePolicy = writePolicy;
         this.followersMax = followersMax;
         this.limit = followersMax;
         this.feedProtocol = new FeedProtocol(followersMax, tokens);
         this.server = new FeedServer(loop, feedProtocol, this::asked);
-        this.tick = new Alarm(loop, this::publish);
+        this.tick = new ReschedulableTimer(loop, this::publish);
     }
 
     /**
@@ -101,7 +102,7 @@ public final class MemberFeed {
                 .thenCompose(published -> transport.open(server::accept));
     }
 
-    public Followers followers() {
+    public ConnectedFollowers followers() {
         return server;
     }
 
@@ -169,21 +170,24 @@ public final class MemberFeed {
             return CompletableFuture.completedFuture(new FeedResponse.Failed(FeedResponse.FailureCause.OUTCOME_UNKNOWN,
                     "the cluster was recovered or restored since this write began"));
         }
-        FollowersWrites.Purpose purpose = write.isCopy() ? FollowersWrites.Purpose.COPY : FollowersWrites.Purpose.WRITE;
+        FollowerWritePolicy.Purpose purpose = write.isCopy() ? FollowerWritePolicy.Purpose.COPY
+                : FollowerWritePolicy.Purpose.WRITE;
         long deadlineMillis = loop.nowMillis() + timeoutMillis;
-        return writes.accepted(link.name(), write.command().toArray(), purpose, timeoutMillis)
+        return writePolicy.accepted(link.name(), write.command().toArray(), purpose, timeoutMillis)
                 .thenCompose(accepted -> node.propose(accepted.command(), Math.max(1, deadlineMillis - loop.nowMillis()))
                         .thenApply(
                                 outcome -> new FeedResponse.Written(clusterRevision(), Bytes.wrap(OutcomeCodec.encode(outcome)),
-                                        accepted.verdicts())));
+                                        accepted.checkResults())));
     }
 
     private CompletionStage<FeedResponse> read(FeedLink link, FeedRequest.Read read, long timeoutMillis) {
-        CompletionStage<Verdicts> checked = read.command() == null ? CompletableFuture.completedFuture(Verdicts.NOT_ASKED)
-                : writes.accepted(link.name(), read.command().toArray(), FollowersWrites.Purpose.DRY_RUN, timeoutMillis)
-                        .thenApply(FollowersWrites.Accepted::verdicts);
-        return checked.thenCompose(verdicts -> node.readLinearizable(timeoutMillis)
-                .thenApply(state -> new FeedResponse.ReadAt(clusterRevision(), verdicts)));
+        CompletionStage<CombinedCheckResults> checked = read.command() == null
+                ? CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED)
+                : writePolicy
+                        .accepted(link.name(), read.command().toArray(), FollowerWritePolicy.Purpose.DRY_RUN, timeoutMillis)
+                        .thenApply(FollowerWritePolicy.Accepted::checkResults);
+        return checked.thenCompose(checkResults -> node.readLinearizable(timeoutMillis)
+                .thenApply(state -> new FeedResponse.ReadAt(clusterRevision(), checkResults)));
     }
 
     /** Where the state of this member is now: it shows what was written or read through it. */

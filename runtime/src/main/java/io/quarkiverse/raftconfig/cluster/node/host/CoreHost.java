@@ -42,12 +42,12 @@ public final class CoreHost {
     private final NodeEventLoop loop;
     private final StoreWriter writer;
     private final PeerTransport transport;
-    private final Availability availability;
+    private final NodeAvailability availability;
     private final ClusterAffiliation affiliation;
     private final Queue<Input> inputs = new ArrayDeque<>();
     private final Map<Long, Consumer<Answer>> awaited = new HashMap<>();
-    private final Alarm wake;
-    private final Alarm commitIndexAlarm;
+    private final ReschedulableTimer wake;
+    private final ReschedulableTimer commitIndexTimer;
     private @Nullable Handlers handlers;
     private RaftCore core;
     private DurabilityFence<Message> fence;
@@ -66,11 +66,11 @@ public final class CoreHost {
         void carryOut(Effects effects);
     }
 
-    private record Handlers(Applier applier, SnapshotEffects snapshots, Runnable onStep) {
+    private record Handlers(EntryApplier applier, SnapshotEffects snapshots, Runnable onStep) {
     }
 
     public CoreHost(RaftCore core, ReplicaId self, NodeEventLoop loop, StoreWriter writer, PeerTransport transport,
-            Availability availability, ClusterAffiliation affiliation) {
+            NodeAvailability availability, ClusterAffiliation affiliation) {
         this.core = core;
         this.self = self;
         this.loop = loop;
@@ -79,8 +79,8 @@ public final class CoreHost {
         this.availability = availability;
         this.affiliation = affiliation;
         this.fence = new DurabilityFence<>(transport::send);
-        this.wake = new Alarm(loop, () -> feed(new Input.TimePassed()));
-        this.commitIndexAlarm = new Alarm(loop, this::writeCommitIndex);
+        this.wake = new ReschedulableTimer(loop, () -> feed(new Input.TimePassed()));
+        this.commitIndexTimer = new ReschedulableTimer(loop, this::writeCommitIndex);
         this.recordedCommitIndex = core.commitIndex();
     }
 
@@ -89,7 +89,7 @@ public final class CoreHost {
      *
      * @param onStep runs when some inputs were taken, and all their effects carried out
      */
-    public void begin(Applier applier, SnapshotEffects snapshots, Runnable onStep) {
+    public void begin(EntryApplier applier, SnapshotEffects snapshots, Runnable onStep) {
         handlers = new Handlers(applier, snapshots, onStep);
         affiliation.applied(core, applier.lastApplied());
     }
@@ -191,7 +191,7 @@ public final class CoreHost {
         inputs.clear();
         fence.drop();
         wake.cancel();
-        commitIndexAlarm.cancel();
+        commitIndexTimer.cancel();
     }
 
     /** The store has made a commit: the core gets the last write in it, which stands for those before. */
@@ -232,7 +232,7 @@ public final class CoreHost {
         handlers().snapshots.carryOut(effects);
         wake.setTo(effects.wakeAtMillis());
         if (core.commitIndex() > recordedCommitIndex) {
-            commitIndexAlarm.setToEarlierOf(loop.nowMillis() + COMMIT_INDEX_DELAY_MILLIS);
+            commitIndexTimer.setToEarlierOf(loop.nowMillis() + COMMIT_INDEX_DELAY_MILLIS);
         }
     }
 

@@ -24,7 +24,7 @@ public final class FileThread {
     private final Executor files;
     private final NodeEventLoop loop;
     private final Consumer<Throwable> onFailure;
-    private final Alarm minute;
+    private final ReschedulableTimer minute;
     private long given;
     private final AtomicLong done = new AtomicLong();
     private final AtomicLong steps = new AtomicLong();
@@ -36,7 +36,7 @@ public final class FileThread {
         this.files = files;
         this.loop = loop;
         this.onFailure = onFailure;
-        this.minute = new Alarm(loop, this::minutePassed);
+        this.minute = new ReschedulableTimer(loop, this::minutePassed);
     }
 
     /** As {@link #run(Callable, Consumer)}; if the task throws, the disk has failed. */

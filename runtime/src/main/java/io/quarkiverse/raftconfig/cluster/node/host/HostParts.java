@@ -10,6 +10,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
 /** The objects that most parts of a node need. */
 public record HostParts(ReplicaId self, NodeSettings settings, NodeEventLoop loop, WorkTimeMetrics times, RaftStore store,
         StoreWriter writer,
-        PeerTransport transport, CoreHost host, Applier applier, Appender appender, StateWaits waits, Deadlines deadlines,
-        Availability availability, ClusterAffiliation affiliation) {
+        PeerTransport transport, CoreHost host, EntryApplier applier, LogAppender appender, StateWaits waits,
+        RequestDeadlines deadlines,
+        NodeAvailability availability, ClusterAffiliation affiliation) {
 }

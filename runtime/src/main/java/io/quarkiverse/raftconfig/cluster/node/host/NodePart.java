@@ -14,11 +14,11 @@ public abstract class NodePart {
     protected final StoreWriter writer;
     protected final PeerTransport transport;
     protected final CoreHost host;
-    protected final Applier applier;
-    protected final Appender appender;
+    protected final EntryApplier applier;
+    protected final LogAppender appender;
     protected final StateWaits waits;
-    protected final Deadlines deadlines;
-    protected final Availability availability;
+    protected final RequestDeadlines deadlines;
+    protected final NodeAvailability availability;
 
     protected NodePart(HostParts parts) {
         this.parts = parts;

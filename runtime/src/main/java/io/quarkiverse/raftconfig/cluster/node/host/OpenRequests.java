@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 
 /** Requests that are not answered yet. Each ends at its deadline at the latest. Lives on the loop. */
 public final class OpenRequests {
-    private final Deadlines deadlines;
+    private final RequestDeadlines deadlines;
     private final Set<Consumer<String>> open = new LinkedHashSet<>();
 
-    public OpenRequests(Deadlines deadlines) {
+    public OpenRequests(RequestDeadlines deadlines) {
         this.deadlines = deadlines;
     }
 

@@ -20,7 +20,7 @@ public final class StateWaits {
     private long appliedIndex;
     private long revision;
 
-    public StateWaits(Deadlines deadlines) {
+    public StateWaits(RequestDeadlines deadlines) {
         this.open = new OpenRequests(deadlines);
     }
 

@@ -37,7 +37,7 @@ public final class StoreWriter {
     private static final int GROUP_BYTES_MAX = 4 << 20;
 
     private final RaftStore store;
-    private final Executor lane;
+    private final Executor executor;
     private final NodeEventLoop loop;
     private final WorkTimeMetrics times;
     private final Runnable onCommit;
@@ -65,10 +65,10 @@ public final class StoreWriter {
      * @param onCommit runs on the loop when a commit is durable, after the callbacks of its writes
      * @param onFailure runs on the loop when the store has failed. Nothing becomes durable after that
      */
-    public StoreWriter(RaftStore store, Executor lane, NodeEventLoop loop, WorkTimeMetrics times, Runnable onCommit,
+    public StoreWriter(RaftStore store, Executor executor, NodeEventLoop loop, WorkTimeMetrics times, Runnable onCommit,
             Consumer<Throwable> onFailure) {
         this.store = store;
-        this.lane = lane;
+        this.executor = executor;
         this.loop = loop;
         this.times = times;
         this.onCommit = onCommit;
@@ -116,7 +116,7 @@ public final class StoreWriter {
         givenMillis.add(loop.nowMillis());
         jobs.add(job);
         if (openJobs.getAndIncrement() == 0) {
-            lane.execute(this::doNext);
+            executor.execute(this::doNext);
         }
     }
 
@@ -135,7 +135,7 @@ public final class StoreWriter {
         } finally {
             // Even if there is no memory left to report it: the store still has to be closed.
             if (openJobs.addAndGet(-group.size()) > 0) {
-                lane.execute(this::doNext);
+                executor.execute(this::doNext);
             }
         }
     }

@@ -40,7 +40,7 @@ final class AutomaticChanges extends NodePart {
     private static final int PAUSE_AFTER_FAILURE_MILLIS = 10_000;
 
     private final MembershipRequests requests;
-    private final LastSeen lastSeen;
+    private final LastSeenTracker lastSeen;
     private final MembershipSettings settings;
     private final Set<NodeId> listed;
     private long notBeforeMillis = Long.MIN_VALUE;
@@ -51,7 +51,7 @@ final class AutomaticChanges extends NodePart {
     /** The last learner that could not be promoted. */
     private @Nullable ReplicaId notPromoted;
 
-    AutomaticChanges(HostParts parts, MembershipRequests requests, LastSeen lastSeen) {
+    AutomaticChanges(HostParts parts, MembershipRequests requests, LastSeenTracker lastSeen) {
         super(parts);
         this.requests = requests;
         this.lastSeen = lastSeen;

@@ -11,11 +11,11 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
 import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
 import io.quarkiverse.raftconfig.cluster.node.host.DurabilityFence;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
@@ -41,7 +41,7 @@ public final class FoundingHost extends NodePart {
     private final Runnable onStep;
     private final Consumer<SortedSet<ReplicaId>> onFounded;
     private final DurabilityFence<FoundingEffects.Outgoing> fence;
-    private final Alarm wake;
+    private final ReschedulableTimer wake;
 
     private SortedMap<NodeId, FoundingMessage.Verdict> reportedRefusals = new TreeMap<>();
     /** The lists of other founders that were logged. */
@@ -59,14 +59,14 @@ public final class FoundingHost extends NodePart {
         this.onStep = onStep;
         this.onFounded = onFounded;
         this.fence = new DurabilityFence<>(outgoing -> parts.transport().send(outgoing.to(), outgoing.message()));
-        this.wake = new Alarm(loop, () -> feed(new FoundingInput.TimePassed()));
+        this.wake = new ReschedulableTimer(loop, () -> feed(new FoundingInput.TimePassed()));
     }
 
     /** As stored. A node that belongs to a cluster only shows this to others, whatever its settings list. */
     private static Founding founding(RaftStore store, NodeSettings settings, RandomGenerator random) {
         NodeIdentity identity = store.identity();
         // A node that joins lists no founders of its own. For others that found a cluster it counts as a member of one.
-        boolean blank = identity.clusterId() == null && !Joining.isFor(identity, settings);
+        boolean blank = identity.clusterId() == null && !ClusterJoiner.isFor(identity, settings);
         SortedSet<NodeId> listed = new TreeSet<>(settings.members().keySet());
         if (!blank) {
             listed.add(identity.nodeId());

@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
@@ -34,7 +34,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  *                                             └─ timeout ─────→ certainly not done
  * </pre>
  *
- * {@link MemberSearch} finds the nodes, and {@link io.quarkiverse.raftconfig.raft.MembershipChanges} puts the new membership
+ * {@link MemberResolver} finds the nodes, and {@link io.quarkiverse.raftconfig.raft.MembershipChanges} puts the new membership
  * into the log. Lives on the loop.
  */
 public final class MembershipRequests extends NodePart {
@@ -42,10 +42,10 @@ public final class MembershipRequests extends NodePart {
     private static final String IN_PROGRESS = "another change of the members is in progress";
 
     private final PeerAddresses connections;
-    private final LastSeen lastSeen;
+    private final LastSeenTracker lastSeen;
     private @Nullable Attempt current;
 
-    MembershipRequests(HostParts parts, PeerAddresses connections, LastSeen lastSeen) {
+    MembershipRequests(HostParts parts, PeerAddresses connections, LastSeenTracker lastSeen) {
         super(parts);
         this.connections = connections;
         this.lastSeen = lastSeen;
@@ -125,9 +125,9 @@ public final class MembershipRequests extends NodePart {
 
     public final class Attempt {
         private final MembershipRequest request;
-        private final MemberSearch search;
+        private final MemberResolver resolver;
         private final CompletableFuture<PeerResponse> answer = new CompletableFuture<>();
-        private final Alarm limit;
+        private final ReschedulableTimer limit;
         private final long limitMillis;
         private boolean begun;
         /** Those that have to catch up first. */
@@ -135,8 +135,8 @@ public final class MembershipRequests extends NodePart {
 
         private Attempt(MembershipRequest request, Predicate<NodeId> givesWay, long deadlineMillis) {
             this.request = request;
-            this.search = new MemberSearch(parts, request.members(), givesWay, this::proceed);
-            this.limit = new Alarm(loop, this::proceed);
+            this.resolver = new MemberResolver(parts, request.members(), givesWay, this::proceed);
+            this.limit = new ReschedulableTimer(loop, this::proceed);
             // Early enough to report in time which nodes can't be reached.
             this.limitMillis = loop.nowMillis() + (deadlineMillis - loop.nowMillis()) / 2;
         }
@@ -205,15 +205,15 @@ public final class MembershipRequests extends NodePart {
             }
             Membership latest = host.core().membership();
             try {
-                connections.alsoConnectTo(search.addresses(latest));
+                connections.alsoConnectTo(resolver.addresses(latest));
             } catch (IllegalArgumentException e) {
                 fail(RequestFailure.CONFLICT, String.valueOf(e.getMessage()));
                 return;
             }
-            if (search.proceed(latest) || loop.nowMillis() >= limitMillis) {
-                String problem = search.problem();
+            if (resolver.proceed(latest) || loop.nowMillis() >= limitMillis) {
+                String problem = resolver.problem();
                 if (problem.isEmpty()) {
-                    change(latest, search.target(latest));
+                    change(latest, resolver.target(latest));
                 } else {
                     fail(RequestFailure.CONFLICT, problem);
                 }

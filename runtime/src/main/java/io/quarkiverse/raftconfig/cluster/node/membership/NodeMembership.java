@@ -8,24 +8,24 @@ import io.quarkiverse.raftconfig.raft.Membership;
 
 /**
  * Everything that a node does about the members of a cluster that exists: {@link PeerAddresses} keeps it connected to them,
- * {@link Joining} asks them to add this node, {@link MembershipRequests} adds and removes members on the leader, and
+ * {@link ClusterJoiner} asks them to add this node, {@link MembershipRequests} adds and removes members on the leader, and
  * {@link AutomaticChanges} does so without a request. Lives on the loop.
  */
 public final class NodeMembership extends NodePart {
     private final PeerAddresses addresses;
     private final MembershipRequests requests;
-    private final LastSeen lastSeen;
+    private final LastSeenTracker lastSeen;
     private final AutomaticChanges automatic;
-    private final Joining joining;
+    private final ClusterJoiner joiner;
 
     /** @param onChange runs when this node waits for something else */
     public NodeMembership(HostParts parts, Runnable onChange) {
         super(parts);
         this.addresses = new PeerAddresses(parts);
-        this.lastSeen = new LastSeen(parts);
+        this.lastSeen = new LastSeenTracker(parts);
         this.requests = new MembershipRequests(parts, addresses, lastSeen);
         this.automatic = new AutomaticChanges(parts, requests, lastSeen);
-        this.joining = new Joining(parts, onChange);
+        this.joiner = new ClusterJoiner(parts, onChange);
     }
 
     /** To be called once, before the transport is started. */
@@ -33,14 +33,14 @@ public final class NodeMembership extends NodePart {
         Membership stored = host.core().membership();
         addresses.warnOfStrangers(stored);
         addresses.connectTo(stored);
-        joining.begin();
+        joiner.begin();
     }
 
     /** To be called with every step. */
     public void stepped() {
         Membership latest = host.core().membership();
         addresses.connectTo(latest);
-        joining.update();
+        joiner.update();
         lastSeen.noteConnectedNowAndThen(latest);
         requests.proceed();
         automatic.changeIfDue();
@@ -49,19 +49,19 @@ public final class NodeMembership extends NodePart {
     public void peersChanged() {
         lastSeen.noteConnected(host.core().membership());
         requests.proceed();
-        joining.ask();
+        joiner.ask();
     }
 
     /** This node does not take part any more: it neither asks to become a member, nor changes the members. */
     public void halt() {
-        joining.end();
+        joiner.end();
         requests.end();
         addresses.end();
     }
 
     /** What a node waits for that asks to become a member; null for any other. */
     public @Nullable String waitingFor() {
-        return joining.waitingFor();
+        return joiner.waitingFor();
     }
 
     /** On the leader. */

@@ -7,9 +7,9 @@ import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.Membership;
@@ -24,7 +24,7 @@ final class PeerAddresses extends NodePart {
     private static final int TURN_MILLIS = 5_000;
 
     private final NodeSettings settings;
-    private final Alarm turn;
+    private final ReschedulableTimer turn;
     private @Nullable Membership connectedWith;
     private SortedMap<NodeId, String> also = new TreeMap<>();
     /** Nodes for which the address in the membership is tried now, not that in the settings. */
@@ -33,7 +33,7 @@ final class PeerAddresses extends NodePart {
     PeerAddresses(HostParts parts) {
         super(parts);
         this.settings = parts.settings();
-        this.turn = new Alarm(loop, this::takeTurns);
+        this.turn = new ReschedulableTimer(loop, this::takeTurns);
     }
 
     /** Does nothing if {@code membership} is that of the last call. */

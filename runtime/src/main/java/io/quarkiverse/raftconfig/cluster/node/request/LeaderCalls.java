@@ -8,11 +8,11 @@ import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.Alarm;
 import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
 import io.quarkiverse.raftconfig.cluster.node.host.OrderedTasks;
+import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
@@ -39,7 +39,7 @@ final class LeaderCalls extends NodePart {
     private final int retryMillis;
     private final Set<Call<?>> open = new LinkedHashSet<>();
     private final Set<Call<?>> waiting = new LinkedHashSet<>();
-    private final Alarm retry;
+    private final ReschedulableTimer retry;
 
     /** What a leader is asked for. */
     interface Question<T> {
@@ -66,7 +66,7 @@ final class LeaderCalls extends NodePart {
     LeaderCalls(HostParts parts) {
         super(parts);
         this.retryMillis = parts.settings().raft().heartbeatIntervalMillis();
-        this.retry = new Alarm(loop, this::tryAgain);
+        this.retry = new ReschedulableTimer(loop, this::tryAgain);
     }
 
     /**

@@ -12,8 +12,8 @@ import java.util.function.LongFunction;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.Appender;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.LogAppender;
 import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
 import io.quarkiverse.raftconfig.cluster.node.host.OpenRequests;
 import io.quarkiverse.raftconfig.cluster.node.membership.MembershipRequests;
@@ -61,7 +61,7 @@ final class LeaderService extends NodePart {
         this.open = new OpenRequests(deadlines);
     }
 
-    /** For a peer. What is to be appended waits for {@link Appender#flush}. */
+    /** For a peer. What is to be appended waits for {@link LogAppender#flush}. */
     CompletionStage<PeerResponse> answerPeer(NodeId from, PeerRequest request) {
         Semaphore semaphore = permits.computeIfAbsent(new Use(from, request.getClass()), use -> new Semaphore(inFlightMax));
         if (!semaphore.tryAcquire()) {
@@ -114,7 +114,7 @@ final class LeaderService extends NodePart {
             // Another leader may read it.
             return PeerResponse.failed(RequestFailure.NO_LEADER, "this version can't read the write: " + e.getMessage());
         }
-        CompletableFuture<Appender.AppliedCommand> applied = appender.propose(command,
+        CompletableFuture<LogAppender.AppliedCommand> applied = appender.propose(command,
                 loop.nowMillis() + propose.timeoutMillis());
         if (propose.trace() != null) {
             WriteTracer.Span span = parts.times().tracer().commit(propose.trace());
@@ -126,7 +126,7 @@ final class LeaderService extends NodePart {
                 .exceptionally(PeerResponse.Failed::of);
     }
 
-    private static void end(WriteTracer.Span span, Appender.@Nullable AppliedCommand applied, @Nullable Throwable failure) {
+    private static void end(WriteTracer.Span span, LogAppender.@Nullable AppliedCommand applied, @Nullable Throwable failure) {
         Outcome result = applied == null ? null : applied.outcome();
         span.end(WorkTimeMetrics.outcome(result, failure), result, applied == null ? 0 : applied.index());
     }

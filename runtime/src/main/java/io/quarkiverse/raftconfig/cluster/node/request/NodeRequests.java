@@ -31,8 +31,8 @@ public final class NodeRequests extends NodePart {
     private final Supplier<MemberStatus> status;
     private final LeaderService service;
     private final LeaderCalls calls;
-    private final Reads reads;
-    private final MemberQuestions members;
+    private final LinearizableReads reads;
+    private final MemberQueryService memberQueries;
 
     /** @param status of this node, as any thread sees it */
     public NodeRequests(HostParts parts, NodeMembership membership, Supplier<MemberStatus> status) {
@@ -40,8 +40,8 @@ public final class NodeRequests extends NodePart {
         this.status = status;
         this.service = new LeaderService(parts, membership);
         this.calls = new LeaderCalls(parts);
-        this.reads = new Reads(parts, calls, new ReadIndex());
-        this.members = new MemberQuestions(parts);
+        this.reads = new LinearizableReads(parts, calls, new ReadIndex());
+        this.memberQueries = new MemberQueryService(parts);
     }
 
     /** @param span the caller ends it */
@@ -80,8 +80,8 @@ public final class NodeRequests extends NodePart {
     }
 
     /** What each member answers for itself. */
-    public MemberQuestions members() {
-        return members;
+    public MemberQueryService memberQueries() {
+        return memberQueries;
     }
 
     /** Completes when the status of this node shows the change too. */
@@ -98,11 +98,11 @@ public final class NodeRequests extends NodePart {
     /** For a peer. What is to be appended waits for {@link #flush}. */
     public CompletionStage<PeerResponse> answer(ReplicaId from, PeerRequest request) {
         if (request instanceof PeerRequest.AwaitRevision question) {
-            return members.answer(question);
+            return memberQueries.answer(question);
         } else if (request instanceof PeerRequest.ToApplication question) {
-            return members.answer(question);
+            return memberQueries.answer(question);
         } else if (request instanceof PeerRequest.OfFollowers question) {
-            return members.answer(from.node(), question);
+            return memberQueries.answer(from.node(), question);
         } else if (request instanceof PeerRequest.Join join && !host.isLeader()) {
             return passOn(join);
         }

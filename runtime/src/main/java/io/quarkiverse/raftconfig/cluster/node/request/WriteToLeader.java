@@ -4,8 +4,8 @@ import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.Appender;
 import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.LogAppender;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
@@ -29,9 +29,9 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * once, however often it arrives. So it is repeated even if the outcome of an earlier attempt is unknown.
  */
 record WriteToLeader(HostParts parts, Command command,
-        WriteTracer.Span span) implements LeaderCalls.Question<Appender.AppliedCommand> {
+        WriteTracer.Span span) implements LeaderCalls.Question<LogAppender.AppliedCommand> {
     @Override
-    public CompletionStage<Appender.AppliedCommand> ask(@Nullable NodeId leader, long timeoutMillis) {
+    public CompletionStage<LogAppender.AppliedCommand> ask(@Nullable NodeId leader, long timeoutMillis) {
         if (leader == null) {
             return parts.appender().propose(command, parts.loop().nowMillis() + timeoutMillis);
         }
@@ -45,9 +45,9 @@ record WriteToLeader(HostParts parts, Command command,
                 .thenApply(response -> applied(LeaderCalls.resultOf(response, PeerResponse.ProposalApplied.class)));
     }
 
-    private static Appender.AppliedCommand applied(PeerResponse.ProposalApplied response) {
+    private static LogAppender.AppliedCommand applied(PeerResponse.ProposalApplied response) {
         try {
-            return new Appender.AppliedCommand(response.index(), OutcomeCodec.decode(response.outcome().toArray()));
+            return new LogAppender.AppliedCommand(response.index(), OutcomeCodec.decode(response.outcome().toArray()));
         } catch (MalformedStateException e) {
             throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, "the leader's answer can't be read");
         }
@@ -59,7 +59,7 @@ record WriteToLeader(HostParts parts, Command command,
     }
 
     @Override
-    public boolean isConclusive(Appender.AppliedCommand applied) {
+    public boolean isConclusive(LogAppender.AppliedCommand applied) {
         return !(applied.outcome() instanceof Outcome.Forgotten);
     }
 }

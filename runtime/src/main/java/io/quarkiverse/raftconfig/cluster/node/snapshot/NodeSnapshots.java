@@ -29,7 +29,8 @@ import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 
 /**
  * Everything that a node does with snapshots: {@link SnapshotTaker} takes them, {@link SnapshotSender} sends them to peers,
- * {@link SnapshotReceiver} receives them from a leader, and {@link StateCheck} replaces a wrong state by one. Lives on the
+ * {@link SnapshotReceiver} receives them from a leader, and {@link StateDivergenceCheck} replaces a wrong state by one. Lives
+ * on the
  * loop.
  */
 public final class NodeSnapshots extends NodePart implements CoreHost.SnapshotEffects {
@@ -38,22 +39,22 @@ public final class NodeSnapshots extends NodePart implements CoreHost.SnapshotEf
     private final SnapshotTaker taker;
     private final SnapshotSender sender;
     private final SnapshotReceiver receiver;
-    private final StateCheck stateCheck;
+    private final StateDivergenceCheck divergenceCheck;
     private final Runnable onRepair;
 
     /**
-     * @param lane for snapshot files
+     * @param executor for snapshot files
      * @param onRepair runs when a wrong state was replaced
      */
-    public NodeSnapshots(HostParts parts, Executor lane, Recovered recovered, Runnable onRepair) {
+    public NodeSnapshots(HostParts parts, Executor executor, Recovered recovered, Runnable onRepair) {
         super(parts);
         this.orders = new StateWaits(parts.deadlines());
         this.onRepair = onRepair;
-        this.files = new FileThread(lane, parts.loop(), this::failed);
+        this.files = new FileThread(executor, parts.loop(), this::failed);
         this.taker = new SnapshotTaker(parts, files, recovered);
         this.sender = new SnapshotSender(parts, files);
         this.receiver = new SnapshotReceiver(parts, files, this::repair);
-        this.stateCheck = new StateCheck(parts, taker, sender);
+        this.divergenceCheck = new StateDivergenceCheck(parts, taker, sender);
     }
 
     /**
@@ -115,7 +116,7 @@ public final class NodeSnapshots extends NodePart implements CoreHost.SnapshotEf
 
     /** To be called with every step. */
     public void compareStateIfDue() {
-        stateCheck.compareIfDue();
+        divergenceCheck.compareIfDue();
     }
 
     /** Completes the requests whose snapshot is taken. To be called with every step, after the status is written. */
@@ -130,7 +131,7 @@ public final class NodeSnapshots extends NodePart implements CoreHost.SnapshotEf
 
     /** A member that comes back is compared too. */
     public void peersChanged() {
-        stateCheck.peersChanged();
+        divergenceCheck.peersChanged();
     }
 
     public CompletionStage<PeerResponse> receive(ReplicaId from, PeerRequest.InstallSnapshot chunk) {
@@ -138,7 +139,7 @@ public final class NodeSnapshots extends NodePart implements CoreHost.SnapshotEf
     }
 
     public CompletionStage<PeerResponse> answer(PeerRequest.CompareState question) {
-        return stateCheck.answer(question);
+        return divergenceCheck.answer(question);
     }
 
     public void halt(String reason) {
@@ -160,7 +161,7 @@ public final class NodeSnapshots extends NodePart implements CoreHost.SnapshotEf
         RaftCore core = host.core();
         applier.apply(core.entriesAfter(point.last().index()).stream().filter(it -> it.index() <= core.commitIndex()).toList());
         taker.fileWritten(point, sizeBytes, applier.appliedBytes());
-        stateCheck.repaired();
+        divergenceCheck.repaired();
         onRepair.run();
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
@@ -32,7 +32,7 @@ public final class CoordinatedTrial {
     private final long trial;
     private final TrialCoordinator coordinator;
     private final Values values;
-    private final Supplier<? extends Collection<Build>> builds;
+    private final Supplier<? extends Collection<ApplicationBuild>> builds;
     private final CompletableFuture<Verdict> verdict = new CompletableFuture<>();
     private boolean isOver;
 
@@ -61,7 +61,7 @@ public final class CoordinatedTrial {
 
     /** @param builds all that read the properties, as far as this member knows */
     public CoordinatedTrial(NodeEventLoop loop, ParticipantHost participant, TrialParticipant.Below below, long trial,
-            Supplier<? extends Collection<Build>> builds, Values values) {
+            Supplier<? extends Collection<ApplicationBuild>> builds, Values values) {
         this.loop = loop;
         this.participant = participant;
         this.below = below;
@@ -75,16 +75,16 @@ public final class CoordinatedTrial {
     }
 
     /** Also the applications that can't read the names: their problems must not stop the trial of another application. */
-    private static List<String> leftOut(Values values, Collection<Build> builds) {
-        Set<String> readers = readers(values, builds).filter(build -> !build.isUnknown()).map(Build::application)
+    private static List<String> leftOut(Values values, Collection<ApplicationBuild> builds) {
+        Set<String> readers = readers(values, builds).filter(build -> !build.isUnknown()).map(ApplicationBuild::application)
                 .collect(Collectors.toSet());
-        Stream<String> others = builds.stream().filter(build -> !build.isUnknown()).map(Build::application)
+        Stream<String> others = builds.stream().filter(build -> !build.isUnknown()).map(ApplicationBuild::application)
                 .filter(application -> !readers.contains(application));
         // Without any reader, the instances have to answer that nobody declares the names.
         return readers.isEmpty() ? values.leftOut() : Stream.concat(values.leftOut().stream(), others).distinct().toList();
     }
 
-    private static Stream<Build> readers(Values values, Collection<Build> builds) {
+    private static Stream<ApplicationBuild> readers(Values values, Collection<ApplicationBuild> builds) {
         return builds.stream()
                 .filter(build -> values.about().names().stream()
                         .anyMatch(name -> build.mayRead(ParsedName.of(name).profile())));

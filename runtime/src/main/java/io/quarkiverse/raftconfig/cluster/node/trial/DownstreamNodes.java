@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.Followers;
-import io.quarkiverse.raftconfig.cluster.ask.OtherMembers;
+import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.MemberMessenger;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrameCodec;
 import io.quarkiverse.raftconfig.cluster.trial.TrialParticipant;
@@ -26,16 +26,16 @@ public final class DownstreamNodes implements TrialParticipant.Below {
     /** More links than a node ever has to followers. */
     private static final long FIRST_MEMBER = 1L << 48;
 
-    private final OtherMembers others;
-    private final Supplier<Followers> followers;
+    private final MemberMessenger messenger;
+    private final Supplier<ConnectedFollowers> followers;
     private final Supplier<@Nullable NodeId> leader;
     private final TimeLimits limits;
     private final Map<NodeId, Long> members = new ConcurrentSkipListMap<>();
     private long lastMember = FIRST_MEMBER;
 
-    public DownstreamNodes(OtherMembers others, Supplier<Followers> followers, Supplier<@Nullable NodeId> leader,
+    public DownstreamNodes(MemberMessenger messenger, Supplier<ConnectedFollowers> followers, Supplier<@Nullable NodeId> leader,
             TimeLimits limits) {
-        this.others = others;
+        this.messenger = messenger;
         this.followers = followers;
         this.leader = leader;
         this.limits = limits;
@@ -69,7 +69,7 @@ public final class DownstreamNodes implements TrialParticipant.Below {
             followers.get().send(link, frame, answer);
             return;
         }
-        var unused = others.ask(member -> Long.valueOf(link).equals(members.get(member)), FeedFrameCodec.encode(frame),
+        var unused = messenger.ask(member -> Long.valueOf(link).equals(members.get(member)), FeedFrameCodec.encode(frame),
                 limits.trialAnswerMillis()).thenAccept(answers -> answers.forEach(it -> {
                     if (FeedFrameCodec.decode(it) instanceof FeedFrame.Tried tried) {
                         answer.accept(tried);

@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.cluster.node.trial;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.cluster.ask.Application;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
@@ -24,7 +24,7 @@ public final class ParticipantHost {
     private final long number;
     private final NodeEventLoop loop;
     private final TrialLog trialLog;
-    private @Nullable Application application;
+    private @Nullable QueryableApplication application;
     private @Nullable TrialParticipant participant;
     private FeedFrame.@Nullable Try tries;
     private long keptUntilMillis;
@@ -42,7 +42,7 @@ public final class ParticipantHost {
         this.trialLog = new TrialLog(node);
     }
 
-    public synchronized void runs(Application application) {
+    public synchronized void runs(QueryableApplication application) {
         this.application = application;
         participant = new TrialParticipant(new LocalInstance(node, application.build(), number), application::declares,
                 loop.limits());

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.Followers;
-import io.quarkiverse.raftconfig.cluster.ask.model.Build;
+import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
 /** A trial ends in one way, whenever its caller takes it back. */
 class CoordinatedTrialTest {
     private static final long PROPOSAL = 7;
-    private static final Build BUILD = new Build("shop", "schema");
+    private static final ApplicationBuild BUILD = new ApplicationBuild("shop", "schema");
 
     @Test
     void aTrialThatIsTakenBackBeforeItsVerdictFails() {
@@ -82,7 +82,7 @@ class CoordinatedTrialTest {
                 return false;
             };
             FeedFrame.About about = new FeedFrame.About(List.of("shop.price"), "ann", "a", 5_000, PROPOSAL, "");
-            trial = new CoordinatedTrial(loop, participant, Followers.NONE, 1, () -> List.of(BUILD),
+            trial = new CoordinatedTrial(loop, participant, ConnectedFollowers.NONE, 1, () -> List.of(BUILD),
                     new CoordinatedTrial.Values(about, 1, Bytes.wrap(new byte[1]), List.of(), false, isOvertaken, progress -> {
                     }));
         }
@@ -104,7 +104,7 @@ class CoordinatedTrialTest {
 
     private static final class DeclaresNothing implements CheckingValues {
         @Override
-        public Build build() {
+        public ApplicationBuild build() {
             return BUILD;
         }
 

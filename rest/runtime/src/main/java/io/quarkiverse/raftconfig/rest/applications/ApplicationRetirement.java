@@ -1,0 +1,112 @@
+package io.quarkiverse.raftconfig.rest.applications;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
+import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
+import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
+import io.quarkiverse.raftconfig.writes.RetirementWrite;
+import io.quarkiverse.raftconfig.writes.TokenRules;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+
+/** Removes all that the store has of an application, in one revision. */
+public record ApplicationRetirement(Node node, ConfigClient client, WriteResponses writeResponses, TokenSettings settings) {
+
+    private static final String NOTE = "The history keeps the removed values, secrets too, until it drops their revisions. So do "
+            + "earlier backups. A rollback can bring back the properties, but not the tokens";
+
+    public Uni<ResponseBuilder> retire(ApiCall call, String application) {
+        ApplicationTokens.requireOwner(call, application, node);
+        new TokenRules(client.state().tokens(), settings.profilesOfOwners()).problemsOfRetirement(application)
+                .forEach(it -> call.checks().addViolation(it.name(), it.reason()));
+        WriteRequest request = WriteRequest.of(call, "dryRun", "approval", "comment");
+        request.rejectIfNoneMatch(call.checks());
+        call.throwIfInvalid();
+        // The write expects the state that the response lists, so nothing is left behind that was written meanwhile.
+        Uni<ResponseBuilder> attempt = Uni.createFrom()
+                .deferred(() -> client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())))
+                .emitOn(Infrastructure.getDefaultWorkerPool()).flatMap(state -> write(request, application, state));
+        return requireStopped(application).chain(() -> request.matchedRevision() >= 0 ? attempt
+                : attempt.onFailure(RevisionMismatch.class).retry().until(mismatch -> !request.timeout().isOver()));
+    }
+
+    /** Fails while an instance reads the properties of {@code application}, and if a member can't say whether one does. */
+    public Uni<?> requireStopped(String application) {
+        return RunningInstances.of(node).invoke(running -> {
+            long instances = running.census().builds().entrySet().stream()
+                    .filter(it -> it.getKey().has(application) || it.getKey().profiles().contains(application))
+                    .mapToLong(it -> it.getValue().count()).sum();
+            if (instances > 0) {
+                throw Problem.conflict("The application " + application + " was not retired, because " + instances
+                        + (instances == 1 ? " instance runs. Stop it" : " instances run. Stop them") + " first");
+            } else if (!running.missingMembers().isEmpty()) {
+                throw Problem
+                        .conflict("The application " + application + " was not retired, because instances may follow these "
+                                + "members, which have not answered: " + String.join(", ", running.missingMembers())
+                                + ". Try again when they are back");
+            }
+        });
+    }
+
+    private Uni<ResponseBuilder> write(WriteRequest request, String application, ClientVisibleState state) {
+        if (request.matchedRevision() >= 0 && request.matchedRevision() != state.revision()) {
+            throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
+        }
+        // Without an idempotency key: a repeated request finds nothing more to remove.
+        Transaction transaction = new Transaction(request.caller().name(),
+                request.commentOrDefault(request.comment(), "Retirement of " + application), null, List.of());
+        return client.write(request.write(new RetirementWrite(application), transaction.expecting(state.revision()))
+                .with(Write.Option.AFTER_READ)).flatMap(written -> {
+                    ObjectNode view = view(application, state, request);
+                    long revision = written.applied().revision();
+                    return written.proposal() != null ? writeResponses.proposed(request, written, view)
+                            : writeResponses.response(request, 200, revision, view.put("revision", revision));
+                });
+    }
+
+    private ObjectNode view(String application, ClientVisibleState state, WriteRequest request) {
+        NameRules names = client.validator().names();
+        String prefix = ParsedName.withProfile(application, "");
+        ObjectNode view = Json.object().put("application", application);
+        ArrayNode changes = view.putArray("changes");
+        state.table().after(prefix, null)
+                .forEach(it -> changes.add(PropertyViews.change(new PropertyChange(it.name(), it, null), names)));
+        ArrayNode plans = view.putArray("plans");
+        state.plans().stream().filter(it -> it.name().startsWith(prefix))
+                .forEach(it -> plans.add(PropertyViews.planned(it, names)));
+        ArrayNode proposals = view.putArray("proposals");
+        state.proposals().stream().filter(it -> it.isBelow(prefix)).forEach(it -> proposals.add(it.revision()));
+        ArrayNode tokens = view.putArray("tokens");
+        state.tokens().stream().filter(it -> it.scope().application().equals(application))
+                .forEach(it -> tokens.add(PropertyViews.token(it)));
+        Stream<String> removed = Stream.concat(state.table().after(prefix, null).map(Property::name),
+                state.plans().stream().map(PlannedChange::name).filter(name -> name.startsWith(prefix)));
+        if (request.isDryRun() && !request.skipsApproval() && removed.anyMatch(names::needsApproval)) {
+            view.put("needsApproval", true);
+        }
+        return view.put("historyRemains", true).put("note", NOTE);
+    }
+}

@@ -1,0 +1,39 @@
+package io.quarkiverse.raftconfig.rest.applications;
+
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.smallrye.mutiny.Uni;
+
+/**
+ * The running instances. Only the members are asked, to which followers have reported.
+ *
+ * @param missingMembers those that have not answered. Their instances and followers are not counted
+ */
+record RunningInstances(FeedFrame.Census census, List<String> missingMembers) {
+
+    /** @throws Problem on a follower */
+    static Uni<RunningInstances> of(Node node) {
+        MemberNode self = MembershipOperations.requireMember(node);
+        RunningApplications applications = self.applications();
+        MemberStatus status = self.status();
+        SortedMap<NodeId, CompletableFuture<FeedFrame.Census>> answers = new TreeMap<>();
+        answers.put(status.identity().nodeId(), applications.census().toCompletableFuture());
+        status.membership().replicas().forEach(replica -> answers.computeIfAbsent(replica.node(),
+                member -> applications.censusOf(member, node.limits().censusMillis()).toCompletableFuture()));
+        return Responses.onWorker(() -> CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new)))
+                .map(done -> new RunningInstances(FeedFrame.Census.sum(answers.values().stream().map(CompletableFuture::join)),
+                        answers.entrySet().stream().filter(it -> it.getValue().join().builds().isEmpty())
+                                .map(it -> it.getKey().value()).toList()));
+    }
+}

@@ -1,0 +1,37 @@
+package io.quarkiverse.raftconfig.rest.cluster;
+
+import java.util.function.Supplier;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.smallrye.mutiny.Uni;
+
+/** Gets what only one member knows, through any node. */
+public final class MemberQueries {
+    private MemberQueries() {
+    }
+
+    /**
+     * @param id of the member, as in the path of a request
+     * @param here the answer if this node is that member
+     */
+    public static Uni<ObjectNode> of(Node node, String id, PeerRequest.ToApplication question, Supplier<Uni<ObjectNode>> here) {
+        if (node.status().identity().nodeId().value().equals(id)) {
+            return here.get();
+        }
+        if (!(node instanceof MemberNode member) || !NodeId.isValid(id)
+                || !member.status().membership().names(new NodeId(id))) {
+            throw Problem.notFound("There is no member " + RequestChecks.printable(id));
+        }
+        return Responses.onWorker(() -> member.askApplication(new NodeId(id), question))
+                .map(json -> Json.readObject(json.toArray()));
+    }
+}

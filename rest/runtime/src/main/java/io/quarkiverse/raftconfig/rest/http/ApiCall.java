@@ -1,0 +1,192 @@
+package io.quarkiverse.raftconfig.rest.http;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.UriInfo;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.ext.web.RoutingContext;
+
+/**
+ * One request, for the operation that handles it. Parameters that the operation does not read are rejected, because a mistyped
+ * {@code dryRun} must not write.
+ */
+public final class ApiCall {
+    private static final Pattern LIMIT = Pattern.compile("[1-9][0-9]{0,2}|1000");
+
+    private final UriInfo uri;
+    private final HttpHeaders headers;
+    private final RoutingContext context;
+    private final byte @Nullable [] sent;
+    private final TimeLimits limits;
+    private final RequestChecks checks = new RequestChecks();
+    private final SortedSet<String> known = new TreeSet<>();
+
+    /** @param sent the body that Quarkus REST has read; null if there is none, or {@code RequestBodyReader} has read it */
+    public ApiCall(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent, TimeLimits limits) {
+        this.uri = uri;
+        this.headers = headers;
+        this.context = context;
+        this.sent = sent;
+        this.limits = limits;
+    }
+
+    public HttpHeaders headers() {
+        return headers;
+    }
+
+    public @Nullable String header(String name) {
+        return headers.getHeaderString(name);
+    }
+
+    public RoutingContext context() {
+        return context;
+    }
+
+    /** Collects what is invalid in the request. */
+    public RequestChecks checks() {
+        return checks;
+    }
+
+    /** By which the client has reached this server. */
+    public String host() {
+        return Objects.requireNonNullElse(uri.getRequestUri().getHost(), "localhost");
+    }
+
+    /** The path on this server, encoded. */
+    public String path() {
+        return uri.getRequestUri().getRawPath();
+    }
+
+    public byte[] body() {
+        Buffer read = context.body().buffer();
+        return read != null ? read.getBytes() : sent != null ? sent : new byte[0];
+    }
+
+    public ObjectNode json() {
+        MediaTypes.sent(headers, MediaTypes.JSON);
+        return Json.readObject(body());
+    }
+
+    /** Whether the client prefers events to JSON, if the operation can send any. */
+    public boolean wantsEvents(boolean canSend) {
+        return MediaTypes.EVENTS.equals(canSend ? MediaTypes.accepted(headers, MediaTypes.JSON, MediaTypes.EVENTS)
+                : MediaTypes.accepted(headers, MediaTypes.JSON));
+    }
+
+    /** Some clients prefer text by default, but expect JSON. So this is false if JSON or events are acceptable too. */
+    public boolean wantsOnlyText() {
+        return MediaTypes.isAccepted(headers, MediaTypes.TEXT) && !MediaTypes.isAccepted(headers, MediaTypes.JSON)
+                && !MediaTypes.isAccepted(headers, MediaTypes.EVENTS);
+    }
+
+    /** A parameter of the query; null if missing. */
+    public @Nullable String get(String name) {
+        List<String> values = uri.getQueryParameters().get(name);
+        if (known.add(name) && values != null && values.size() > 1) {
+            checks.addViolation(name, "must be given once");
+        }
+        return values == null ? null : values.get(0);
+    }
+
+    /** A parameter that is one of a few words; null if missing. */
+    public @Nullable String oneOf(String name, String... words) {
+        String value = get(name);
+        if (value != null && !List.of(words).contains(value)) {
+            checks.addViolation(name, "must be " + String.join(" or ", words));
+        }
+        return value;
+    }
+
+    /** A parameter that is a revision; null if missing. */
+    public @Nullable Long revision(String name) {
+        return checks.revision(name, get(name));
+    }
+
+    /** Of names; empty if missing. */
+    public String prefix() {
+        return checks.limited("prefix", Objects.requireNonNullElse(get("prefix"), ""), PropertyName.BYTES_MAX);
+    }
+
+    /**
+     * Returns the stored form of a name or prefix in the request: {@code %orders.x} for {@code x} with the parameter
+     * {@code application=orders}.
+     */
+    public UnaryOperator<String> storedNames() {
+        String application = get("application");
+        if (application == null) {
+            return name -> name;
+        }
+        checks.application(application);
+        return name -> {
+            if (name.startsWith("%")) {
+                checks.addViolation("application", "must not be sent with a name that has a profile, such as "
+                        + RequestChecks.printable(name) + ". Leave out the profile");
+            }
+            return ParsedName.withProfile(application, name);
+        };
+    }
+
+    /** As {@link #storedNames}, for the only name of a request. */
+    public String stored(String name) {
+        return storedNames().apply(name);
+    }
+
+    /** {@link #prefix} as it is {@link #stored}. */
+    public String storedPrefix() {
+        return stored(prefix());
+    }
+
+    /** The maximum number of entries in a page. */
+    public int limit() {
+        String limit = Objects.requireNonNullElse(get("limit"), "100");
+        if (LIMIT.matcher(limit).matches()) {
+            return Integer.parseInt(limit);
+        }
+        checks.addViolation("limit", "must be a number from 1 to 1000");
+        return 1;
+    }
+
+    /** Null for the first page. */
+    public @Nullable PageCursor cursor() {
+        return PageCursor.read(get("after"), checks);
+    }
+
+    public RequestTimeout timeout() {
+        return RequestTimeout.of(get("timeout"), checks, limits);
+    }
+
+    /** How to read. Call this after everything else was checked. */
+    public ReadOptions readOptions() {
+        String consistency = oneOf("consistency", "linearizable", "local");
+        Long minRevision = revision("minRevision");
+        RequestTimeout timeout = timeout();
+        throwIfInvalid();
+        return new ReadOptions(!"local".equals(consistency), minRevision == null ? 0 : minRevision, timeout.whole());
+    }
+
+    /** @throws Problem if there are violations, or parameters that were not read */
+    public void throwIfInvalid() {
+        for (String name : uri.getQueryParameters().keySet()) {
+            if (!known.contains(name)) {
+                checks.addViolation(RequestChecks.printable(name), "is unknown; expected "
+                        + (known.isEmpty() ? "no parameters" : "one of " + String.join(", ", known)));
+            }
+        }
+        checks.throwIfInvalid();
+    }
+}

@@ -1,0 +1,218 @@
+package io.quarkiverse.raftconfig.rest.http;
+
+import java.time.Instant;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
+import io.quarkiverse.raftconfig.writes.ImportDrift;
+
+/** The JSON of properties and revisions. */
+public final class PropertyViews {
+    /** A page ends at about this size, even if it has fewer entries than its limit. */
+    public static final long PAGE_BYTES = 4 << 20;
+
+    private PropertyViews() {
+    }
+
+    /** Leaves out the value of a secret. */
+    public static ObjectNode property(Property property, NameRules rules) {
+        ObjectNode view = putValue(Json.object().put("name", property.name()), property.value(), isSecret(property, rules));
+        return view.put("revision", property.revision())
+                .put("createdRevision", property.createdRevision())
+                .put("version", property.version())
+                .put("modifiedBy", property.modifiedBy())
+                .put("modifiedAt", property.modifiedAt().toString())
+                .put("comment", property.comment());
+    }
+
+    public static ObjectNode putValue(ObjectNode view, @Nullable String value, boolean isHidden) {
+        return isHidden ? view.putNull("value").put("masked", true) : view.put("value", value);
+    }
+
+    /** An encrypted value is a secret too: its name counted as secret when it was written. */
+    public static boolean isSecret(@Nullable Property property, NameRules rules) {
+        return property != null
+                && (rules.isSecret(property.name(), property.value()) || EncryptedValue.isEncrypted(property.value()));
+    }
+
+    private static boolean isSecret(PlannedChange plan, NameRules rules) {
+        String value = plan.value();
+        return value != null && (rules.isSecret(plan.name(), value) || EncryptedValue.isEncrypted(value));
+    }
+
+    /** Adds what the application uses instead of the property in {@code view}, without its value. */
+    public static void addShadow(ObjectNode view, OverrideResolver.Winner winner) {
+        view.putObject("shadowedBy").put("source", winner.source()).put("ordinal", winner.ordinal()).put("name", winner.name());
+    }
+
+    /** @param existed false if there was nothing to remove */
+    public static ObjectNode removal(String name, long revision, boolean existed) {
+        return Json.object().put("name", name).putNull("value").put("revision", revision).put("removed", existed);
+    }
+
+    /** A revision without its changes. */
+    static ObjectNode head(Revision revision) {
+        return Json.object().put("revision", revision.revision())
+                .put("by", revision.by())
+                .put("at", revision.at().toString())
+                .put("comment", revision.comment());
+    }
+
+    public static ObjectNode revision(Revision revision, NameRules rules) {
+        ObjectNode view = head(revision);
+        ArrayNode changes = view.putArray("changes");
+        revision.changes().forEach(it -> changes.add(change(it, rules)));
+        return view;
+    }
+
+    /** A revision in the history of one property, and its only change in {@code revision}. */
+    public static ObjectNode propertyRevision(Revision revision, NameRules rules) {
+        return addChange(revision.changes().get(0), head(revision), rules);
+    }
+
+    public static ObjectNode change(PropertyChange change, NameRules rules) {
+        return addChange(change, Json.object().put("name", change.name()), rules);
+    }
+
+    public static void addDrift(ObjectNode view, List<ImportDrift> drift) {
+        ArrayNode list = view.putArray("drift");
+        for (ImportDrift each : drift) {
+            ObjectNode item = list.addObject().put("name", each.name()).put("kind", each.kind().name());
+            ImportDrift.Author author = each.author();
+            if (author != null) {
+                item.put("revision", author.revision()).put("by", author.by()).put("at", author.at().toString())
+                        .put("comment", author.comment());
+            }
+        }
+    }
+
+    /** A planned change. Without {@code masked}, the value null stands for a removal. */
+    public static ObjectNode planned(PlannedChange planned, NameRules rules) {
+        ObjectNode view = Json.object().put("name", planned.name()).put("kind", planned.kind().name());
+        String value = planned.value();
+        putValue(view, value, isSecret(planned, rules));
+        Instant until = planned.until();
+        return view.put("at", planned.at().toString()).put("until", until == null ? null : until.toString())
+                .put("revision", planned.revision()).put("by", planned.by()).put("comment", planned.comment());
+    }
+
+    /** A plan in the revision that has done something to it. */
+    public static ObjectNode event(PlanEvent event, NameRules rules) {
+        ObjectNode view = planned(event.plan(), rules).put("event", event.type().name());
+        return event.reason() == null ? view : view.put("reason", event.reason());
+    }
+
+    /** A plan that the leader has dropped. */
+    public static ObjectNode dropped(PlanEvent event, NameRules rules) {
+        return planned(event.plan(), rules).put("reason", event.reason()).put("droppedAt", event.at().toString())
+                .put("droppedRevision", event.revision());
+    }
+
+    /** Adds whether a change of {@code name} needs approval, and whether a write with it needs an administrator's. */
+    public static ObjectNode addApproval(ObjectNode view, String name, NameRules rules) {
+        if (rules.needsApproval(name)) {
+            view.put("needsApproval", true);
+        }
+        return rules.haveApprovals() && rules.isForAdministrators(name) ? view.put("needsAdmin", true) : view;
+    }
+
+    /** What waits for approval, compared with the present values in {@code state}. */
+    public static ObjectNode proposal(Proposal proposal, ClientVisibleState state, NameRules rules) {
+        Proposal.Options options = proposal.options();
+        ObjectNode view = Json.object().put("revision", proposal.revision()).put("by", proposal.by())
+                .put("at", proposal.at().toString()).put("comment", proposal.comment()).put("trial", options.trial())
+                .put("begins", options.begins()).put("ends", options.ends()).put("outdated", !state.holds(proposal));
+        if (proposal.retires() != null) {
+            view.put("retires", proposal.retires());
+        }
+        state.changedSince(proposal).forEach(name -> view.withArray("changedSince").add(name));
+        proposal.names().stream().filter(rules::isForAdministrators).distinct()
+                .forEach(name -> view.withArray("needsAdminFor").add(name));
+        ArrayNode changes = view.putArray("changes");
+        Proposal.Difference difference = state.differenceOf(proposal);
+        difference.changes().forEach(it -> changes.add(change(it, rules)));
+        difference.cancelled().forEach(it -> changes.add(proposed(it, PropertyChange.Type.REMOVE, rules)));
+        difference.planned().forEach(it -> changes.add(proposed(it, PropertyChange.Type.NEW, rules)));
+        return view;
+    }
+
+    /** A plan that a proposal cancels, or brings back. */
+    private static ObjectNode proposed(PlannedChange plan, PropertyChange.Type type, NameRules rules) {
+        return Json.object().put("name", plan.name()).put("type", type.name()).<ObjectNode> set("planned", planned(plan, rules))
+                .putNull("value").putNull("old");
+    }
+
+    /**
+     * A proposal that has ended, and why.
+     *
+     * @param outcome such as {@code rejected}
+     */
+    public static ObjectNode ended(Proposal.Ended ended, String outcome) {
+        Proposal proposal = ended.proposal();
+        ObjectNode view = Json.object().put("revision", proposal.revision()).put("by", proposal.by())
+                .put("at", proposal.at().toString()).put("comment", proposal.comment());
+        proposal.names().forEach(view.putArray("names")::add);
+        view.set("end", head(ended.end()).put("outcome", outcome));
+        return view;
+    }
+
+    /** Leaves out the values of a secret. */
+    private static ObjectNode addChange(PropertyChange change, ObjectNode view, NameRules rules) {
+        view.put("type", change.type().name());
+        if (isSecret(change.before(), rules) || isSecret(change.after(), rules)) {
+            return view.putNull("value").putNull("old").put("masked", true);
+        }
+        return view.put("value", valueOf(change.after())).put("old", valueOf(change.before()));
+    }
+
+    /**
+     * The approximate size in a page. The value of a secret does not count, because the end of the page would reveal its
+     * length.
+     */
+    public static long sizeBytes(@Nullable Property property, NameRules rules) {
+        if (property == null) {
+            return 0;
+        }
+        String value = isSecret(property, rules) ? "" : property.value();
+        return PublishedState.sizeBytes(property.name(), value, property.modifiedBy(), property.comment());
+    }
+
+    public static long sizeBytes(PlannedChange plan, NameRules rules) {
+        String value = plan.value() == null || isSecret(plan, rules) ? ""
+                : plan.value();
+        return PublishedState.sizeBytes(plan.name(), value, plan.by(), plan.comment());
+    }
+
+    public static long sizeBytes(List<PropertyChange> changes, NameRules rules) {
+        return changes.stream().mapToLong(it -> sizeBytes(it.before(), rules) + sizeBytes(it.after(), rules)).sum();
+    }
+
+    private static @Nullable String valueOf(@Nullable Property property) {
+        return property == null ? null : property.value();
+    }
+
+    /** Without the token itself, which the store does not have. */
+    public static ObjectNode token(StoredToken token) {
+        ObjectNode view = Json.object().put("id", token.id()).put("application", token.scope().application());
+        token.scope().profiles().forEach(view.putArray("profiles")::add);
+        view.put("readsSharedSecrets", token.scope().readsSharedSecrets()).put("revision", token.revision())
+                .put("by", token.by()).put("at", token.at().toString());
+        return token.comment() == null ? view : view.put("comment", token.comment());
+    }
+}

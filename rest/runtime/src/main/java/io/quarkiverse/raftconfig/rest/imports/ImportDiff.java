@@ -1,0 +1,289 @@
+package io.quarkiverse.raftconfig.rest.imports;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rest.access.Rights;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
+import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.Writer;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+
+/**
+ * The differences between an imported file and the store. A secret with a value always counts as different: otherwise a dry
+ * run would show whether a guessed value is correct.
+ *
+ * @param skipped the properties that are left out, and why
+ */
+record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
+
+    /**
+     * @param now the properties of the store
+     * @param obstacle why a valid change can't be made, such as a missing trial; null if it can
+     * @param drifted returns the names of those differences that the import leaves as they are
+     * @throws Problem if some properties can't be stored, and the client has not asked to skip them
+     * @throws LimitExceeded in the same case, if a name or value is too large
+     */
+    static ImportDiff of(PropertyFiles.Import file, ConfigTable now, WriteValidator validator,
+            Function<Change, @Nullable CodedReason> obstacle, Function<List<Change>, Set<String>> drifted) {
+        ImportedSecrets secrets = new ImportedSecrets(now, validator.names(), file.values());
+        SortedMap<String, @Nullable String> values = secrets.withoutPlaceholders(file.values());
+        ImportOptions options = file.options();
+        Rights rights = file.request().caller().rights();
+        Map<Change, CodedReason> refused = new LinkedHashMap<>();
+        // They are not compared with the store: the caller may have no right to read them.
+        values.keySet().stream().filter(it -> !options.covers(it) && values.get(it) != null)
+                .forEach(it -> refused.put(removal(it),
+                        ReasonCode.OUTSIDE_PREFIX.of(RequestChecks.printable(options.prefix()))));
+        values.keySet().removeIf(it -> !options.covers(it));
+
+        ImportedLists lists = new ImportedLists(values, now, secrets);
+        List<Change> differences = differences(values, now, secrets);
+        lists.removals(options.replaces()).stream()
+                .filter(it -> options.covers(it) && !options.ignores(it, validator.names()) && !rights.needAdminFor(it))
+                .filter(it -> now.get(it).filter(options::mayRemove).isPresent())
+                .forEach(it -> differences.add(removal(it)));
+        if (options.keepsSecrets()) {
+            secrets.removeStored(differences);
+        }
+        List<CodedViolation> reasons = leaveOutDrift(drifted.apply(differences), differences);
+
+        Set<String> parts = new TreeSet<>(options.replaces() ? List.of() : lists.partsOfTexts());
+        List<Change> changes = new ArrayList<>();
+        List<Change> removals = new ArrayList<>();
+        for (Change change : differences) {
+            String value = change.value();
+            if (value == null) {
+                add(change, obstacle.apply(change), removals, refused);
+            } else if (!parts.contains(change.name())) {
+                CodedReason problem = rights.needAdminFor(change.name()) ? ReasonCode.NEEDS_ADMIN.of()
+                        : secrets.isEncrypted(change.name(), value) ? ReasonCode.ENCRYPTED_BY_OTHER_TOOL.of()
+                                : validator.problem(change);
+                add(change, problem == null ? obstacle.apply(change) : problem, changes, refused);
+            }
+        }
+        parts.forEach(it -> refused.put(removal(it), ReasonCode.LIST_IN_ONE_VALUE.of()));
+        lists.unclearSecrets(Stream.concat(changes.stream(), removals.stream()).map(Change::name).toList())
+                .forEach(it -> refused.put(removal(it), ReasonCode.SECRET_IN_CHANGED_LIST.of()));
+        ImportDiff diff = withWholeLists(changes, removals, refused, options, validator);
+        reasons.addAll(diff.skipped);
+        return new ImportDiff(diff.changes, reasons);
+    }
+
+    private static List<Change> differences(SortedMap<String, @Nullable String> values, ConfigTable now,
+            ImportedSecrets secrets) {
+        List<Change> differences = new ArrayList<>();
+        values.forEach((name, value) -> {
+            if (value != null && (secrets.isSecret(name) || now.get(name).filter(it -> it.value().equals(value)).isEmpty())) {
+                differences.add(new Change(name, value, Expectation.none()));
+            }
+        });
+        return differences;
+    }
+
+    /** Removes the names {@code drifted} from {@code differences}, with the rest of their lists. Returns that rest. */
+    private static List<CodedViolation> leaveOutDrift(Set<String> drifted, List<Change> differences) {
+        Set<String> roots = drifted.stream().map(it -> ParsedName.of(it).root()).collect(Collectors.toSet());
+        differences.removeIf(it -> drifted.contains(it.name()));
+        List<CodedViolation> reasons = new ArrayList<>();
+        leaveOut(differences.stream().filter(it -> roots.contains(ParsedName.of(it.name()).root())).toList(),
+                ReasonCode.LIST_DRIFTED.of(),
+                differences, reasons);
+        return reasons;
+    }
+
+    private static ImportDiff withWholeLists(List<Change> changes, List<Change> removals, Map<Change, CodedReason> refused,
+            ImportOptions options, WriteValidator validator) {
+        List<CodedViolation> reasons = new ArrayList<>();
+        refused.forEach((change, problem) -> reasons.add(new CodedViolation(RequestChecks.printable(change.name()), problem)));
+        if (!refused.isEmpty() && !options.skipsRefused()) {
+            throw notImported(refused.keySet(), reasons, validator);
+        }
+        // A list is imported completely or not at all. Otherwise it would be a mix of the old and the new one.
+        Set<String> kept = new HashSet<>();
+        refused.keySet().forEach(it -> kept.addAll(ParsedName.of(it.name()).listsAround()));
+        changes.stream().filter(it -> isOf(kept, it.name()))
+                .forEach(it -> reasons
+                        .add(new CodedViolation(RequestChecks.printable(it.name()), ReasonCode.LIST_NOT_IMPORTABLE.of())));
+        changes.removeIf(it -> isOf(kept, it.name()));
+        removals.stream().filter(it -> !kept.contains(it.name()) && !isOf(kept, it.name())).forEach(changes::add);
+        return new ImportDiff(changes, reasons);
+    }
+
+    /**
+     * Leaves out an element of a list or map if a part of it is left out, and whatever else would keep the application from
+     * starting.
+     */
+    ImportDiff withoutHalves(ConfigClient client, PropertyUsageAnalyzer usageAnalyzer) {
+        ApplicationChecks values = client.validator().values();
+        Writer writer = client.writer();
+        List<Change> whole = new ArrayList<>(changes);
+        List<CodedViolation> reasons = new ArrayList<>(skipped);
+        skipped.forEach(
+                it -> leaveOutWith(it.name(), values.elementAround(it.name()), !usageAnalyzer.isOfInactiveProfile(it.name()),
+                        whole, reasons));
+
+        List<CodedViolation> problems = writer.problemsOfNextStart(whole);
+        while (!problems.isEmpty()) {
+            // Several problems may concern one element, which the first of them removes.
+            List<Change> present = List.copyOf(whole);
+            for (CodedViolation problem : problems) {
+                String part = values.elementAround(problem.name());
+                Change cause = below(part, present).isEmpty() ? removalThatCauses(problem, present, writer) : null;
+                if (cause != null) {
+                    if (whole.remove(cause)) {
+                        reasons.add(new CodedViolation(RequestChecks.printable(cause.name()),
+                                ReasonCode.KEPT_FOR_EXPRESSION.of(problem.name())));
+                    }
+                    continue;
+                }
+                while (!part.isEmpty() && below(part, present).isEmpty()) {
+                    part = ParsedName.of(part).around();
+                }
+                leaveOut(below(part, whole),
+                        ReasonCode.BELONGS_TO_SKIPPED.of(problem.name(), "is missing or can't be imported"), whole, reasons);
+            }
+            problems = writer.problemsOfNextStart(whole);
+        }
+        return new ImportDiff(whole, reasons);
+    }
+
+    /** By name, why a change must be left out because of the {@code problems} that another application has found. */
+    Map<String, CodedReason> causesOf(List<CodedViolation> problems) {
+        Map<String, CodedReason> reasons = new HashMap<>();
+        for (CodedViolation problem : problems) {
+            if (changes.stream().anyMatch(it -> it.name().equals(problem.name()))) {
+                reasons.put(problem.name(), problem.reason());
+                continue;
+            }
+            String part = ParsedName.of(problem.name()).withoutProfile();
+            while (!part.isEmpty() && below(part, changes).isEmpty()) {
+                part = ParsedName.of(part).around();
+            }
+            if (!part.isEmpty()) {
+                below(part, changes).forEach(it -> reasons.putIfAbsent(it.name(),
+                        ReasonCode.BELONGS_TO_SKIPPED.of(problem.name(), problem.message())));
+            }
+        }
+        return reasons;
+    }
+
+    /**
+     * For a property that the file does not change: the removal after which its expression refers to nothing; null if the
+     * problem has another cause.
+     */
+    private static @Nullable Change removalThatCauses(CodedViolation problem, List<Change> changes, Writer writer) {
+        List<Change> removals = changes.stream().filter(it -> it.value() == null || it.value().isEmpty()).toList();
+        IntPredicate causes = count -> writer.problemsOfNextStart(removals.subList(0, count)).contains(problem);
+        if (removals.isEmpty() || !causes.test(removals.size())) {
+            return null;
+        }
+        // A binary search, because a replace may remove thousands.
+        int tooFew = 0;
+        int enough = removals.size();
+        while (enough - tooFew > 1) {
+            int middle = (tooFew + enough) / 2;
+            if (causes.test(middle)) {
+                enough = middle;
+            } else {
+                tooFew = middle;
+            }
+        }
+        return removals.get(enough - 1);
+    }
+
+    /**
+     * Leaves out what depends on the property {@code skipped}. If it has a profile that this instance does not have, the
+     * values for other profiles don't.
+     *
+     * @param element that contains it; its name without the profile if there is none
+     */
+    private static void leaveOutWith(String skipped, String element, boolean isActive, List<Change> changes,
+            List<CodedViolation> reasons) {
+        String profile = ParsedName.of(skipped).profile();
+        String plain = ParsedName.of(skipped).withoutProfile();
+        if (!element.equals(plain)) {
+            leaveOut(below(element, changes).stream()
+                    .filter(it -> isActive || Objects.equals(ParsedName.of(it.name()).profile(), profile)).toList(),
+                    ReasonCode.BELONGS_TO_SKIPPED.of(skipped, "can't be imported"), changes, reasons);
+        } else if (profile != null && isActive) {
+            leaveOut(changes.stream().filter(it -> it.name().equals(plain)).toList(),
+                    ReasonCode.REPLACES_SKIPPED.of(skipped),
+                    changes, reasons);
+        }
+    }
+
+    private static void leaveOut(List<Change> some, CodedReason reason, List<Change> changes, List<CodedViolation> reasons) {
+        some.forEach(it -> reasons.add(new CodedViolation(RequestChecks.printable(it.name()), reason)));
+        changes.removeAll(new HashSet<>(some));
+    }
+
+    /** Rejects a file of which no value is left, unless it is <code>{}</code>. A replace would remove all other properties. */
+    void requireValues(PropertyFiles.Import file, ImportedSecrets secrets) {
+        Set<String> leftOut = skipped.stream().map(CodedViolation::name).collect(Collectors.toSet());
+        boolean hasValues = secrets.withoutPlaceholders(file.values()).entrySet().stream()
+                .anyMatch(it -> it.getValue() != null && !leftOut.contains(RequestChecks.printable(it.getKey())));
+        // An export of a store that only has secrets has no values either, but it changes nothing.
+        if (!hasValues && !file.values().isEmpty() && !(skipped.isEmpty() && changes.isEmpty())) {
+            throw CodedExceptions.refused(Stream.concat(
+                    Stream.of(ReasonCode.NOTHING_TO_IMPORT.of().at("body")),
+                    skipped.stream()).limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList());
+        }
+    }
+
+    private static List<Change> below(String part, List<Change> changes) {
+        return changes.stream().filter(it -> ParsedName.isBelow(part, ParsedName.of(it.name()).withoutProfile())).toList();
+    }
+
+    private static boolean isOf(Set<String> lists, String name) {
+        return ParsedName.of(name).listsAround().stream().anyMatch(lists::contains);
+    }
+
+    private static Change removal(String name) {
+        return new Change(name, null, Expectation.none());
+    }
+
+    private static void add(Change change, @Nullable CodedReason problem, List<Change> possible,
+            Map<Change, CodedReason> refused) {
+        if (problem == null) {
+            possible.add(change);
+        } else {
+            refused.put(change, problem);
+        }
+    }
+
+    private static Problem notImported(Set<Change> refused, List<CodedViolation> reasons, WriteValidator validator) {
+        boolean names = refused.stream().anyMatch(it -> PropertyName.problem(it.name()) != null);
+        if (!names) {
+            validator.checkSizesOfImport(refused.stream());
+        }
+        return Problem.notImported(names, reasons.subList(0, Math.min(reasons.size(), WriteValidator.IMPORT_VIOLATIONS_MAX)));
+    }
+}

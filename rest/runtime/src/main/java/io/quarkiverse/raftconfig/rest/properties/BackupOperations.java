@@ -1,0 +1,93 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.time.Instant;
+import java.util.List;
+
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.properties.state.Backup;
+import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
+import io.quarkiverse.raftconfig.rest.http.ETags;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.writes.RestoreWrite;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+
+/**
+ * Creates and restores backups. A backup is in memory as a whole, like the state itself, so {@code limits.state-size} limits
+ * its size.
+ */
+public final class BackupOperations {
+    private final Responses responses;
+    private final ConfigClient client;
+
+    private final WriteResponses writeResponses;
+
+    public BackupOperations(Responses responses, ConfigClient client, WriteResponses writeResponses) {
+        this.responses = responses;
+        this.client = client;
+
+        this.writeResponses = writeResponses;
+    }
+
+    public Uni<ResponseBuilder> backup(ApiCall call) {
+        Caller.of(call).requireAdmin();
+        MediaTypes.accepted(call.headers(), MediaTypes.OCTETS);
+        if (client.scope() != null) {
+            throw Problem.conflict("This node has only the properties of its application. Take the backup from a member");
+        }
+        return Caller.of(call).audited("take a backup", client.backup(call.readOptions())
+                .flatMap(backup -> responses.large(call.context(), () -> file(backup))));
+    }
+
+    public Uni<ResponseBuilder> restore(ApiCall call) {
+        Caller.of(call).requireAdmin();
+        MediaTypes.sent(call.headers(), MediaTypes.OCTETS);
+        WriteRequest request = WriteRequest.of(call, "dryRun", "await");
+        call.throwIfInvalid();
+        byte[] sent = call.body();
+        Uni<ResponseBuilder> restored = Uni.createFrom().item(() -> read(sent))
+                .runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
+                .flatMap(backup -> client
+                        .write(request.write(new RestoreWrite(backup), request.transaction(null, List.of())))
+                        .onFailure(OutcomeUnknown.class).transform(Problem::ofRestore)
+                        .flatMap(written -> restored(backup, request)));
+        return request.isDryRun() ? restored : Caller.of(call).audited("restore a backup", restored);
+    }
+
+    private static ResponseBuilder file(Backup backup) {
+        return Response.ok(backup.toBytes(), MediaTypes.OCTETS)
+                .header("Content-Disposition", "attachment; filename=\"raft-config-" + backup.revision() + ".backup\"")
+                .header("ETag", ETags.of(backup.revision()));
+    }
+
+    private static Backup read(byte[] file) {
+        try {
+            return Backup.read(file);
+        } catch (MalformedStateException e) {
+            throw Problem.invalid("body", "is not a valid backup: " + e.getMessage());
+        }
+    }
+
+    private Uni<ResponseBuilder> restored(Backup backup, WriteRequest request) {
+        ObjectNode view = Json.object().put("revision", backup.revision())
+                .put("properties", backup.state().visible().table().properties().size())
+                .put("clusterId", backup.clusterId())
+                .put("nodeId", backup.nodeId())
+                .put("takenAt", Instant.ofEpochMilli(backup.takenAtMillis()).toString());
+        // Those that were withdrawn since are valid again.
+        backup.state().visible().tokens().forEach(token -> view.withArray("tokens").add(PropertyViews.token(token)));
+        return writeResponses.response(request, 200, backup.revision(), view);
+    }
+}

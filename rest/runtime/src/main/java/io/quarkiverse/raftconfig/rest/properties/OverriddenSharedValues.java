@@ -1,0 +1,54 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Supplier;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.rest.access.Rights;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
+import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
+import io.quarkiverse.raftconfig.runtime.source.OwnProperties;
+
+/** Shows the shared values that an own property hides from its application. */
+record OverriddenSharedValues(Node node, NameRules names) {
+    private static final int SHOWN_MAX = 20;
+    /** The member does not know which names another application declares as maps. */
+    private static final CollectionSyntax LISTS = new CollectionSyntax(name -> false, name -> false, name -> false);
+
+    /**
+     * Adds {@code hides}, unless there are none.
+     *
+     * @param name of a property that gets a value
+     * @param after the properties after the write
+     * @param running the builds, as far as they are known
+     */
+    void add(ObjectNode view, String name, Supplier<HypotheticalState> after, Collection<ApplicationBuild> running,
+            Rights rights) {
+        String application = ParsedName.of(name).profile();
+        if (application == null || !PropertyName.canNameApplication(application)) {
+            return;
+        }
+        List<ApplicationBuild> builds = running.stream().filter(build -> build.profiles().contains(application)).toList();
+        List<String> weaker = builds.isEmpty() ? List.of("prod")
+                : builds.stream().flatMap(build -> build.profiles().stream().dropWhile(it -> !it.equals(application)).skip(1))
+                        .distinct().toList();
+        ClientVisibleState stored = node.state().visible();
+        new OwnProperties(application, weaker, LISTS, names::namesOfSetting).hiddenBy(name, after.get()).stream()
+                .limit(SHOWN_MAX)
+                .forEach(
+                        shared -> PropertyViews.putValue(view.withArray("hides").addObject().put("name", shared.name()),
+                                shared.value(),
+                                (names.isSecret(shared.name()) && !names.isReadableFlag(shared.name(), shared.value()))
+                                        || PropertyViews.isSecret(stored.find(shared.name()), names)
+                                        || !rights.mayRead(shared.name())));
+    }
+}

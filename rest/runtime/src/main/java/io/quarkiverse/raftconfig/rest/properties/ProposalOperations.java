@@ -1,0 +1,226 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
+import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.writes.ApprovalWrite;
+import io.quarkiverse.raftconfig.writes.AuditLog;
+import io.quarkiverse.raftconfig.writes.EndProposalWrite;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+
+/** Shows the changes that wait for approval. Lets a second person approve them, and everybody concerned end them. */
+public final class ProposalOperations {
+    /** How many ended proposals are shown. */
+    private static final int ENDED_MAX = 20;
+    /** How the comments of revisions begin that end a proposal. */
+    private static final String APPROVED = "proposed by ";
+    private static final String REJECTED = "rejected";
+    private static final String WITHDRAWN = "withdrawn";
+
+    private final Responses responses;
+    private final WriteResponses writeResponses;
+    private final ConfigClient client;
+    private final Node node;
+    private final NameRules names;
+    private final Function<String, Uni<?>> requireStopped;
+
+    /** @param requireStopped fails while the application with that name runs */
+    public ProposalOperations(Responses responses, WriteResponses writeResponses, ConfigClient client, Node node,
+            Function<String, Uni<?>> requireStopped) {
+        this.requireStopped = requireStopped;
+        this.node = node;
+        this.responses = responses;
+        this.writeResponses = writeResponses;
+        this.client = client;
+        this.names = client.validator().names();
+    }
+
+    public Uni<ResponseBuilder> list(ApiCall call) {
+        Rights rights = Caller.of(call).rights();
+        String prefix = call.storedPrefix();
+        return client.read(call.readOptions()).flatMap(state -> responses.large(call.context(), () -> {
+            ObjectNode view = Json.object().put("revision", state.revision());
+            ArrayNode list = view.putArray("proposals");
+            state.proposals().stream().filter(it -> isReadable(it, rights) && it.isBelow(prefix))
+                    .forEach(it -> list.add(withFailedTrial(PropertyViews.proposal(it, state, names), it.revision())));
+            ArrayNode ended = view.putArray("ended");
+            state.endedProposals().filter(it -> isReadable(it.proposal(), rights) && it.proposal().isBelow(prefix))
+                    .map(ProposalOperations::ended)
+                    .flatMap(Optional::stream).limit(ENDED_MAX).forEach(ended::add);
+            return Responses.ok(view);
+        }));
+    }
+
+    private static Optional<ObjectNode> ended(Proposal.Ended ended) {
+        return outcome(ended.end()).map(outcome -> PropertyViews.ended(ended, outcome));
+    }
+
+    /** What {@code end} has done to a proposal. Empty if it was neither approved, rejected nor withdrawn, but rolled back. */
+    static Optional<String> outcome(Revision end) {
+        String comment = Objects.requireNonNullElse(end.comment(), "");
+        return Stream.of(APPROVED, REJECTED, WITHDRAWN).filter(comment::startsWith).findFirst()
+                .map(it -> it.equals(APPROVED) ? "approved" : it);
+    }
+
+    private ObjectNode withFailedTrial(ObjectNode view, long proposal) {
+        CoordinatedTrial.Failure failed = node instanceof MemberNode member ? member.failedTrial(proposal) : null;
+        if (failed != null) {
+            view.putObject("failedTrial").put("at", failed.at().toString()).put("reason", failed.reason());
+        }
+        return view;
+    }
+
+    /** The body has nothing, or a JSON object without fields. */
+    public Uni<ResponseBuilder> approve(ApiCall call, String revision) {
+        boolean sendsEvents = call.wantsEvents(true);
+        RequestChecks checks = call.checks();
+        if (call.body().length > 0) {
+            checks.knownFields(call.json(), "");
+        }
+        Long named = checks.revision("revision", revision);
+        WriteRequest request = WriteRequest.of(call, "dryRun", "await", "unchecked", "unreadable");
+        request.rejectIfNoneMatch(checks);
+        String prefix = call.stored("");
+        String leaveOut = call.get("leaveOut");
+        boolean acceptsUnjudged = call.oneOf("unjudged", "accept") != null;
+        call.throwIfInvalid();
+        Caller caller = Caller.of(call);
+        if (leaveOut != null) {
+            caller.requireAdmin("a trial that leaves out applications");
+        }
+        long number = Objects.requireNonNull(named);
+        return client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())).flatMap(state -> {
+            Proposal proposal = approvable(number, prefix, caller, state);
+            Transaction approval = request.transaction(comment(proposal), List.of())
+                    .expecting(request.matchedRevision());
+            String lasts = proposal.options().trial();
+            TrialReport trial = lasts == null ? null
+                    : new TrialReport(Objects.requireNonNull(RequestTimeout.duration(lasts)), leaveOut, acceptsUnjudged,
+                            call.context(), sendsEvents);
+            // Durations begin with the approval, or after its trial.
+            WriteRequest whole = request.with(trial,
+                    ScheduleParameters.read(proposal.options().begins(), proposal.options().ends(), new RequestChecks()));
+            String retired = state.proposal(number) == null ? null : proposal.retires();
+            Uni<?> stopped = retired == null ? Uni.createFrom().voidItem() : requireStopped.apply(retired);
+            return stopped
+                    .chain(() -> client.write(whole.write(new ApprovalWrite(number), approval).with(Write.Option.AFTER_READ)))
+                    .flatMap(completed -> writeResponses.changed(whole, completed, Json.object()));
+        }).onFailure(RevisionMismatch.class)
+                .transform(mismatch -> Problem.of(mismatch).because(ReasonCode.PROPOSAL_OUTDATED.of(number)));
+    }
+
+    /** The proposal that the caller may approve. After its end, this only matters for a repeated request. */
+    private Proposal approvable(long revision, String prefix, Caller caller, ClientVisibleState state) {
+        Proposal proposal = state.proposal(revision);
+        Proposal made = proposal == null ? state.proposalMadeAt(revision) : proposal;
+        if (made == null) {
+            throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
+        }
+        requireWrite(caller, made);
+        requireBelow(made, prefix);
+        if (!caller.rights().approve()) {
+            AuditLog.refused(caller.name(), "approve proposal " + revision, "missing role");
+            throw Problem.secondPerson("You need one of the roles in quarkus.raft-config.rights.approve to approve changes");
+        }
+        if (caller.name().isEmpty() || made.isBy(caller.name())) {
+            AuditLog.refused(caller.name(), "approve proposal " + revision, "own proposal");
+            CodedReason reason = ReasonCode.OWN_PROPOSAL.of(revision, RequestChecks.printable(made.by()));
+            throw Problem.secondPerson(reason.message()).because(reason);
+        }
+        return made;
+    }
+
+    /** The response has no names that the caller may not read. */
+    private static void requireWrite(Caller caller, Proposal proposal) {
+        if (!isReadable(proposal, caller.rights())) {
+            throw caller.forbidden(Right.WRITE, "all properties of proposal " + proposal.revision());
+        }
+        caller.require(Right.WRITE, proposal.names());
+    }
+
+    private static boolean isReadable(Proposal proposal, Rights rights) {
+        return proposal.names().stream().allMatch(name -> rights.cover(Right.READ, name));
+    }
+
+    private static void requireBelow(Proposal proposal, String prefix) {
+        if (!proposal.isBelow(prefix)) {
+            throw Problem
+                    .notFound("Proposal " + proposal.revision() + " has properties that are not those of this application");
+        }
+    }
+
+    private static String comment(Proposal proposal) {
+        String comment = APPROVED + proposal.by() + (proposal.comment() == null ? "" : ": " + proposal.comment());
+        return comment.substring(0, Math.min(comment.length(), WriteOptions.COMMENT_LENGTH_MAX));
+    }
+
+    public Uni<ResponseBuilder> end(ApiCall call, String revision) {
+        Long named = call.checks().revision("revision", revision);
+        boolean isDryRun = "true".equals(call.oneOf("dryRun", "true", "false"));
+        Duration timeout = call.timeout().whole();
+        String reason = call.checks().comment(call.get("comment"));
+        String prefix = call.stored("");
+        call.throwIfInvalid();
+        Caller caller = Caller.of(call);
+        return client.read(ReadOptions.LINEARIZABLE.withTimeout(timeout)).flatMap(state -> {
+            Proposal proposal = state.proposal(Objects.requireNonNull(named));
+            if (proposal == null) {
+                throw Problem.notFound("There is no proposal " + revision + ". It may have been approved or ended");
+            }
+            boolean isOwn = !caller.name().isEmpty() && proposal.isBy(caller.name());
+            if (!isOwn) {
+                requireWrite(caller, proposal);
+            }
+            requireBelow(proposal, prefix);
+            if (!isOwn && (reason == null || reason.isBlank())) {
+                throw Problem.invalid("comment", "is required: why you reject the proposal of somebody else");
+            }
+            String comment = (isOwn ? WITHDRAWN : REJECTED) + (reason == null ? "" : ": " + reason);
+            Write end = Write
+                    .of(Write.Origin.HTTP, new EndProposalWrite(proposal.revision()),
+                            new Transaction(caller.name(), comment, null, List.of()), timeout)
+                    .with(Write.Option.AFTER_READ)
+                    .with(Write.Option.DRY_RUN, isDryRun);
+            return client.write(end).map(done -> {
+                ObjectNode view = Json.object();
+                view.set("proposal", PropertyViews.proposal(proposal, state, names));
+                return Responses.ok(isDryRun ? view.put("dryRun", true) : view);
+            });
+        });
+    }
+}

@@ -1,0 +1,78 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.util.List;
+
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
+import io.quarkiverse.raftconfig.writes.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.RollbackWrite;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+
+/** Rolls back to an older revision, by making a new one. */
+public final class RollbackOperations {
+    private final WriteResponses writeResponses;
+    private final ConfigClient client;
+
+    public RollbackOperations(WriteResponses writeResponses, ConfigClient client) {
+        this.writeResponses = writeResponses;
+        this.client = client;
+    }
+
+    /** Handles {@code {"toRevision": n, "prefix": "", "comment": "why"}}. */
+    public Uni<ResponseBuilder> rollBack(ApiCall call) {
+        ObjectNode body = call.json();
+        RequestChecks checks = call.checks();
+        WriteRequest request = WriteRequest.of(call, "dryRun", "await", "approval", "comment", "unchecked", "unreadable");
+        request.rejectIfNoneMatch(checks);
+        checks.knownFields(body, "", "comment", "prefix", "toRevision");
+        if (!Json.isNumber(body.path("toRevision"), 0)) {
+            checks.addViolation("toRevision", "is required, and must be a revision number");
+        }
+        String named = checks.text(body.get("prefix"), "prefix");
+        if (named == null && body.has("prefix")) {
+            checks.addViolation("prefix", "must not be null");
+        }
+        String prefix = call.stored(checks.limited("prefix", named == null ? "" : named, PropertyName.BYTES_MAX));
+        String comment = checks.comment(body);
+        Caller.of(call).requireWriteBelow(prefix);
+        call.throwIfInvalid();
+        long toRevision = body.path("toRevision").longValue();
+        Transaction transaction = request.transaction(
+                request.commentOrDefault(request.commentOr(comment), "Rollback to revision " + toRevision), List.of());
+        Write write = request.write(new RollbackWrite(toRevision, prefix), transaction.expecting(request.matchedRevision()));
+        // The response may be as large as an import.
+        return client.write(write).emitOn(Infrastructure.getDefaultWorkerPool())
+                .flatMap(completed -> completed.proposal() == null
+                        ? response(completed, toRevision, request)
+                        : writeResponses.proposed(request, completed, Json.object()));
+    }
+
+    private Uni<ResponseBuilder> response(CompletedWrite completed, long toRevision, WriteRequest request) {
+        Outcome.RolledBack outcome = completed.rollback();
+        ObjectNode view = Json.object().put("revision", outcome.revision()).put("toRevision", toRevision);
+        if (completed.rolledBack() != null) {
+            writeResponses.addChanges(request, view, completed.rolledBack(), completed.checkResults());
+        }
+        NameRules names = client.validator().names();
+        for (PlanEvent event : completed.plans()) {
+            view.withArray("plans")
+                    .add(PropertyViews.addApproval(PropertyViews.event(event, names), event.plan().name(), names));
+        }
+        return writeResponses.response(request, completed, outcome.changed() ? 201 : 200, outcome.revision(), view);
+    }
+}

@@ -1,0 +1,358 @@
+package io.quarkiverse.raftconfig.cluster.ask;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.FeedFrameCodec;
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.raft.NodeId;
+
+/**
+ * The applications that read the properties: on the members, and on all followers. Members announce to each other which builds
+ * run on them and below them. So a write asks one instance of each, and nobody if there is only one build.
+ * <p>
+ * The package comment shows the path of a question. {@code runtime.answer.LocalApplication} answers it.
+ * <p>
+ * An application may be faulty or compromised. So it may delay or reject only a limited number of writes. Writes of its own
+ * names, {@code %application.x}, have no limit, and wait longer for it. Thread-safe.
+ */
+public final class RunningApplications {
+    /** For this time after a build has missed a timeout, it is only asked about writes of its own names. */
+    private static final long SILENT_MILLIS = 30_000;
+    /** Larger writes are not checked: they would have to be sent to every application. */
+    private static final int VALUES_BYTES_MAX = 1 << 20;
+    /** For one write, to all builds together. The builds that don't fit are not asked. */
+    private static final int SENT_BYTES_MAX = 32 << 20;
+
+    /** Stands for the builds of a member until it announces them. An announcement always has the member's own build. */
+    private static final FeedFrame.Builds NOT_ANNOUNCED = new FeedFrame.Builds(List.of(ApplicationBuild.UNKNOWN));
+    /** How often a write looks whether the application that it waits for has connected. */
+    private static final long POLL_MILLIS = 50;
+
+    private final MemberMessenger messenger;
+    private final MemberMessenger checkers;
+    private final Supplier<ConnectedFollowers> followers;
+    private final NodeEventLoop loop;
+    private final long ownerMillis;
+    private final ExpectedApplications expected;
+    private volatile @Nullable QueryableApplication own;
+    private volatile @Nullable BuildConstraints ownConstraints;
+    /** Of all builds on all nodes. */
+    private volatile SortedMap<ApplicationBuild, BuildConstraints> buildConstraints = Collections.emptySortedMap();
+    /** What the connected members have announced. */
+    private final ConcurrentMap<NodeId, FeedFrame.Builds> ofMembers = new ConcurrentSkipListMap<>();
+    private final Map<ApplicationBuild, Long> silentUntilMillis = new ConcurrentHashMap<>();
+    private final RejectionLimits rejections = new RejectionLimits();
+
+    /**
+     * @param checkers the same members, with a limit of their own: one write may ask them about a thousand builds
+     * @param ownerMillis how long a write waits for the application whose own names it has
+     */
+    public RunningApplications(MemberMessenger messenger, MemberMessenger checkers, Supplier<ConnectedFollowers> followers,
+            NodeEventLoop loop,
+            long ownerMillis) {
+        this.messenger = messenger;
+        this.checkers = checkers;
+        this.followers = followers;
+        this.loop = loop;
+        this.ownerMillis = ownerMillis;
+        this.expected = new ExpectedApplications(ownerMillis);
+    }
+
+    /**
+     * This member has opened its port for followers.
+     *
+     * @param caughtUp completes when they can follow it, with the profiles of the stored properties
+     */
+    public void expectFollowers(CompletionStage<Set<String>> caughtUp) {
+        expected.portOpened();
+        var unused = caughtUp.thenAccept(profiles -> expected.caughtUp(loop.nowMillis(), profiles.stream()));
+    }
+
+    public void reportConstraints(BuildConstraints ofOwn) {
+        ownConstraints = ofOwn;
+        announce();
+    }
+
+    public void runs(QueryableApplication application) {
+        own = application;
+        announce();
+    }
+
+    /** @param connected the other members */
+    public void connected(Set<NodeId> connected) {
+        ofMembers.forEach((member, announced) -> {
+            if (!connected.contains(member)) {
+                expected.lost(loop.nowMillis(), announced.builds());
+            }
+        });
+        ofMembers.keySet().retainAll(connected);
+        connected.forEach(member -> ofMembers.putIfAbsent(member, NOT_ANNOUNCED));
+        announce();
+    }
+
+    public void announced(NodeId member, FeedFrame.Builds builds) {
+        FeedFrame.Builds before = ofMembers.put(member, builds);
+        sumConstraints();
+        if (before == null || before.equals(NOT_ANNOUNCED)) {
+            // It may have missed what this member has announced.
+            announce(member::equals);
+        }
+    }
+
+    public void announce() {
+        sumConstraints();
+        announce(member -> true);
+    }
+
+    private synchronized void sumConstraints() {
+        buildConstraints = BuildConstraints
+                .sum(Stream.concat(Stream.of(announcement()), ofMembers.values().stream())
+                        .map(FeedFrame.Builds::buildConstraints));
+    }
+
+    private FeedFrame.Builds announcement() {
+        return FeedFrame.Builds.of(ownBuild(), own == null ? null : ownConstraints, followers.get().builds(),
+                followers.get().buildConstraints());
+    }
+
+    /** By build, what its instances on all nodes have announced. */
+    public SortedMap<ApplicationBuild, BuildConstraints> buildConstraints() {
+        return buildConstraints;
+    }
+
+    private void announce(Predicate<NodeId> members) {
+        if (own != null && !ofMembers.isEmpty()) {
+            var unused = messenger.ask(members, FeedFrameCodec.encode(announcement()), loop.limits().announceMillis());
+        }
+    }
+
+    /** For another member: asks only this application, and those that follow this member. */
+    public CompletionStage<FeedResponse> answer(FeedRequest.Check question, long timeoutMillis) {
+        return answer(own, followers.get(), question, timeoutMillis);
+    }
+
+    /**
+     * What each node does with a question, whether it is a member or a follower. Its own application answers if it has the
+     * build. Otherwise the question goes down to a follower.
+     *
+     * @param own null while it starts
+     */
+    public static CompletionStage<FeedResponse> answer(@Nullable QueryableApplication own, ConnectedFollowers below,
+            FeedRequest.Check question,
+            long timeoutMillis) {
+        return own != null && own.build().equals(question.build()) ? own.answer(question, timeoutMillis)
+                : below.ask(question, timeoutMillis);
+    }
+
+    /**
+     * Asks one running instance of each build that may read a name of the write. Never fails.
+     *
+     * @param checkRequest only called if there may be such a build
+     * @param isForFollower whether a follower writes: then the application on this node is asked too, and violations show only
+     *        which application rejects the value
+     */
+    public CompletionStage<CombinedCheckResults> check(Supplier<CheckRequest> checkRequest, boolean isForFollower,
+            boolean isDryRun,
+            long timeoutMillis) {
+        ApplicationBuild here = ownBuild();
+        // In the store of one application, a profile that nobody has belongs to another environment.
+        boolean reportsAbsent = (isForFollower || !here.equals(ApplicationBuild.UNKNOWN))
+                && (followers.get() != ConnectedFollowers.NONE || here.profiles().contains(here.application()));
+        if (!isForFollower && !reportsAbsent && announced().allMatch(build -> own != null && build.equals(here))) {
+            return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
+        }
+        CheckRequest asked = checkRequest.get();
+        long beganMillis = loop.nowMillis();
+        long ownerAtMillis = beganMillis + Math.min(Math.max(ownerMillis, loop.limits().checkMillis()),
+                timeoutMillis - Math.min(timeoutMillis / 2, loop.limits().commitMillis()));
+        CheckRound first = round(asked, here, isForFollower);
+        CompletableFuture<CheckRound> ready = reportsAbsent && lacksExpected(first, beganMillis)
+                ? awaitExpected(first, ownerAtMillis).thenApply(waited -> round(asked, here, isForFollower))
+                : CompletableFuture.completedFuture(first);
+        return ready.thenCompose(round -> {
+            long now = loop.nowMillis();
+            long othersMillis = Math.min(loop.limits().checkMillis(), Math.max(1, (beganMillis + timeoutMillis - now) / 2));
+            SortedMap<ApplicationBuild, CompletableFuture<FeedResponse>> responses = ask(round, othersMillis,
+                    Math.max(othersMillis, ownerAtMillis - now));
+            return CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new)).thenApply(done -> {
+                CombinedCheckResults checkResults = round.result(
+                        build -> responses.containsKey(build) ? responses.get(build).join() : QueryableApplication.NOT_CHECKED,
+                        rejecting -> isDryRun || rejections.tryReject(loop.nowMillis(), rejecting));
+                return reportsAbsent ? checkResults.alsoUnchecked(absent(round, now)) : checkResults;
+            });
+        });
+    }
+
+    /** Whether a reader of the write may connect soon. Just after its start, a member does not know who reads shared names. */
+    private boolean lacksExpected(CheckRound round, long now) {
+        return (expected.hasAny(now) && round.hasSharedNames())
+                || round.absent().stream().anyMatch(name -> expected.has(now, name) && !isRunning(name));
+    }
+
+    private CompletableFuture<Void> awaitExpected(CheckRound round, long deadlineMillis) {
+        long now = loop.nowMillis();
+        if (now >= deadlineMillis || !lacksExpected(round, now)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> paused = new CompletableFuture<>();
+        try {
+            loop.schedule(Math.min(POLL_MILLIS, deadlineMillis - now), () -> paused.complete(null));
+        } catch (RejectedExecutionException stopped) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return paused.thenCompose(passed -> awaitExpected(round, deadlineMillis));
+    }
+
+    /** @param name of an application, or one of its profiles */
+    private boolean isRunning(String name) {
+        return Stream.concat(Stream.of(ownBuild()), announced())
+                .anyMatch(build -> build.has(name) || build.application().equals(name));
+    }
+
+    /** Those that may read a name of the write, but had no instance to ask at {@code askedMillis}. */
+    private List<String> absent(CheckRound round, long askedMillis) {
+        return Stream.concat(round.absent().stream(), expected.names(askedMillis)
+                .filter(name -> !isRunning(name) && round.hasSharedNames()).map(PropertyName::printable)).toList();
+    }
+
+    private CheckRound round(CheckRequest asked, ApplicationBuild here, boolean isForFollower) {
+        // A store has hundreds of builds, and most writes concern those of one application.
+        List<@Nullable String> profiles = asked.names().map(name -> ParsedName.of(name).profile()).distinct().toList();
+        SortedSet<ApplicationBuild> builds = announced().filter(build -> profiles.stream().anyMatch(build::mayRead))
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (isForFollower || !here.equals(ApplicationBuild.UNKNOWN)) {
+            builds.add(here);
+        }
+        return new CheckRound(asked, builds, here, isForFollower);
+    }
+
+    private SortedMap<ApplicationBuild, CompletableFuture<FeedResponse>> ask(CheckRound round, long othersMillis,
+            long ownersMillis) {
+        SortedMap<ApplicationBuild, CompletableFuture<FeedResponse>> responses = new TreeMap<>();
+        long askedMillis = loop.nowMillis();
+        long leftBytes = SENT_BYTES_MAX;
+        for (Map.Entry<ApplicationBuild, CheckRound.Part> entry : round.parts()) {
+            ApplicationBuild build = entry.getKey();
+            CheckRound.Part part = entry.getValue();
+            boolean isOwner = round.isOnlyOwner(build);
+            long timeoutMillis = isOwner ? ownersMillis : othersMillis;
+            boolean mayAnswer = !build.isUnknown() && (!isSilent(build) || isOwner);
+            if (mayAnswer && part.values().length() <= VALUES_BYTES_MAX && part.bytes() <= leftBytes) {
+                leftBytes -= part.bytes();
+                responses.put(build, ask(new FeedRequest.Check(build, part.values(), part.checkRequest()), timeoutMillis)
+                        .whenComplete((response, failure) -> noteSilence(build, response, askedMillis)));
+            }
+        }
+        return responses;
+    }
+
+    private void noteSilence(ApplicationBuild build, FeedResponse response, long askedMillis) {
+        long now = loop.nowMillis();
+        if (response instanceof FeedResponse.Checked) {
+            silentUntilMillis.remove(build);
+        } else if (now - askedMillis >= loop.limits().checkMillis() / 2) {
+            silentUntilMillis.values().removeIf(until -> until < now);
+            silentUntilMillis.put(build, now + SILENT_MILLIS);
+        }
+    }
+
+    /** Whether an application with another name than the one on this node has {@code profile}. */
+    public boolean isProfileOfAnother(String profile) {
+        String here = ownBuild().application();
+        return announced().anyMatch(
+                build -> !build.isUnknown() && build.profiles().contains(profile) && !build.application().equals(here));
+    }
+
+    /** The instance on this member, and those that follow it. Never fails. */
+    public CompletionStage<FeedFrame.Census> census() {
+        QueryableApplication here = own;
+        FeedFrame.Census unknown = FeedFrame.Census.of(ApplicationBuild.UNKNOWN, BuildInstances.of(1, 0));
+        CompletionStage<FeedFrame.Census> ofThis = here == null ? CompletableFuture.completedFuture(unknown)
+                : here.condition()
+                        .handle((found, failure) -> failure == null ? FeedFrame.Census.of(here.build(), found) : unknown);
+        return ofThis.thenCombine(followers.get().instances(),
+                (one, below) -> FeedFrame.Census.sum(Stream.of(one.map(it -> it.using(BuildInstances.PEER)), below)));
+    }
+
+    /** The {@link #census} of another member; empty if it has an earlier version, or does not answer. Never fails. */
+    public CompletionStage<FeedFrame.Census> censusOf(NodeId member, long timeoutMillis) {
+        return messenger.ask(member::equals, FeedFrameCodec.encode(FeedFrame.Census.EMPTY), timeoutMillis)
+                .handle((answers, failure) -> failure == null && !answers.isEmpty()
+                        && FeedFrameCodec.decode(answers.get(0)) instanceof FeedFrame.Census census ? census
+                                : FeedFrame.Census.EMPTY);
+    }
+
+    private ApplicationBuild ownBuild() {
+        QueryableApplication here = own;
+        return here == null ? ApplicationBuild.UNKNOWN : here.build();
+    }
+
+    public SortedSet<ApplicationBuild> builds() {
+        return Stream.concat(announced(), Stream.of(ownBuild())).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The builds on all other nodes. Some occur several times. */
+    private Stream<ApplicationBuild> announced() {
+        return Stream.concat(followers.get().builds().stream(),
+                ofMembers.values().stream().flatMap(it -> it.builds().stream()));
+    }
+
+    private boolean isSilent(ApplicationBuild build) {
+        Long until = silentUntilMillis.get(build);
+        return until != null && loop.nowMillis() < until;
+    }
+
+    /** Asks one instance of a build, wherever it runs. Never fails. */
+    public CompletableFuture<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
+        ApplicationBuild build = question.build();
+        QueryableApplication current = own;
+        boolean isHere = (current != null && current.build().equals(build)) || followers.get().builds().contains(build);
+        NodeId member = isHere ? null
+                : ofMembers.entrySet().stream().filter(it -> it.getValue().builds().contains(build)).map(Map.Entry::getKey)
+                        .findFirst()
+                        .orElse(null);
+        CompletionStage<FeedResponse> response = member == null ? answer(question, timeoutMillis)
+                : checkers.ask(member::equals, question, timeoutMillis)
+                        .thenApply(responses -> responses.isEmpty() ? QueryableApplication.NOT_CHECKED : responses.get(0));
+        return orNotChecked(response, timeoutMillis);
+    }
+
+    private CompletableFuture<FeedResponse> orNotChecked(CompletionStage<FeedResponse> response, long timeoutMillis) {
+        CompletableFuture<FeedResponse> inTime = response.toCompletableFuture().copy();
+        NodeEventLoop.unlessStopped(() -> {
+            NodeEventLoop.Timer timer = loop.schedule(timeoutMillis, () -> inTime.complete(QueryableApplication.NOT_CHECKED));
+            var unused = inTime.whenComplete((answer, failure) -> timer.cancel());
+        });
+        return inTime;
+    }
+
+}

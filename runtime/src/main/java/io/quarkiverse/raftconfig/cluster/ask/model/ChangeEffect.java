@@ -1,0 +1,19 @@
+package io.quarkiverse.raftconfig.cluster.ask.model;
+
+import java.util.Locale;
+
+/** When the application has a new value. The earliest comes first. */
+public enum ChangeEffect {
+    /** At once, in at least one place. */
+    LIVE,
+    /** After a restart: no place is known to get the value earlier, or {@code live=safe} holds the property. */
+    RESTART,
+    /** The application neither declares the property nor was seen to read it, or only reads it before the node starts. */
+    UNUSED;
+
+    /** The name in the HTTP API. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,101 @@
+package io.quarkiverse.raftconfig.cluster.ask.model;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.raft.Bytes;
+
+/**
+ * What a member wants to know from an application. It has no value of a secret.
+ *
+ * @param revision of the member's state, which the application waits for
+ * @param changes that the write would make, with those of plans
+ * @param otherwise the other branch of a transaction with compares
+ * @param secrets the names whose values are placeholders
+ * @param isTemporary whether all changes end
+ * @param proposal the revision of the proposal that the write approves; 0 for none
+ */
+public record CheckRequest(Topic topic, long revision, List<Change> changes, List<Change> otherwise, SortedSet<String> secrets,
+        boolean isTemporary, long proposal) {
+
+    /** Stands for an own secret below {@code flags.} that is not a flag. An application that evaluates flags rejects it. */
+    public static final String NO_FLAG = "no flag";
+
+    /** Each topic after {@link #USAGE} includes the one before it. */
+    public enum Topic {
+        /** What does the application declare? */
+        SCHEMA,
+        /** How does it use these names? The values of the changes are ignored. */
+        USAGE,
+        /** Do the values have the declared types? That is all that a write needs to go back. */
+        TYPES,
+        /** Could it still start? */
+        NEXT_START,
+        /** Does the member treat its secrets as secrets? Asked for values that the store has not accepted before. */
+        NEW_VALUES;
+
+        public boolean includes(Topic other) {
+            return compareTo(other) >= 0;
+        }
+    }
+
+    public CheckRequest {
+        changes = List.copyOf(changes);
+        otherwise = List.copyOf(otherwise);
+        secrets = Collections.unmodifiableSortedSet(new TreeSet<>(secrets));
+    }
+
+    /** For lasting changes without secrets. */
+    public static CheckRequest of(Topic topic, long revision, List<Change> changes) {
+        return new CheckRequest(topic, revision, changes, List.of(), Collections.emptySortedSet(), false, 0);
+    }
+
+    public static CheckRequest ofUsage(long revision, Stream<String> names) {
+        return of(Topic.USAGE, revision, names.distinct().map(name -> new Change(name, null, Expectation.none())).toList());
+    }
+
+    /** The question of an earlier version, which has only {@link #values}. */
+    public static CheckRequest ofValues(Bytes values) {
+        Transaction sets = (Transaction) CommandCodec.decode(values.toArray());
+        return new CheckRequest(Topic.TYPES, 0, sets.changes(), sets.otherwise(), Collections.emptySortedSet(), false, 0);
+    }
+
+    /** The names of the properties in both branches. */
+    public Stream<String> names() {
+        return Stream.concat(changes.stream(), otherwise.stream()).map(Change::name)
+                .filter(name -> !InternalNames.contain(name));
+    }
+
+    /** The part of it that {@code build} may read. */
+    public CheckRequest concerning(ApplicationBuild build) {
+        Predicate<String> isRead = name -> build.mayRead(ParsedName.of(InternalNames.propertyOf(name)).profile());
+        UnaryOperator<List<Change>> read = all -> all.stream().filter(change -> isRead.test(change.name())).toList();
+        return new CheckRequest(topic, revision, read.apply(changes), read.apply(otherwise),
+                new TreeSet<>(secrets.stream().filter(isRead).toList()), isTemporary, proposal);
+    }
+
+    /** What an earlier version checks. It would take a removal or a placeholder for a value, so these are left out. */
+    public Bytes values() {
+        UnaryOperator<List<Change>> newValues = all -> all.stream()
+                .filter(it -> it.value() != null && !InternalNames.contain(it.name()) && !secrets.contains(it.name())).toList();
+        return Bytes.wrap(CommandCodec.encode(
+                new Transaction("", null, null, newValues.apply(changes)).comparing(List.of(), newValues.apply(otherwise))));
+    }
+
+    /** Without values. */
+    @Override
+    public String toString() {
+        return "Inquiry[" + topic + "]";
+    }
+}

@@ -1,0 +1,14 @@
+package io.quarkiverse.raftconfig.cluster.ask.model;
+
+import java.util.Comparator;
+
+/** A bean, setting or live value that can't use the present values. */
+public record FailedReader(String place, String reason) implements Comparable<FailedReader> {
+    private static final Comparator<FailedReader> ORDER = Comparator.comparing(FailedReader::place)
+            .thenComparing(FailedReader::reason);
+
+    @Override
+    public int compareTo(FailedReader other) {
+        return ORDER.compare(this, other);
+    }
+}

@@ -1,0 +1,35 @@
+package io.quarkiverse.raftconfig.cluster.ask.model;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one application says about one name.
+ *
+ * @param needsRestart whether a trial would show nothing
+ * @param whyUnknown null unless the name is protected there, or missing in a mapping. Only an application with a name sets it
+ * @param whyUnused the message for {@code unused=reject}; null if the application may use the name
+ * @param isEffective whether it uses the stored value now; false in the verdict on a write
+ * @param rejectedBy the places that can't use the stored value; empty in the verdict on a write
+ */
+public record PropertyCheckResult(PropertyUsage usage, boolean needsRestart, @Nullable String whyUnknown,
+        @Nullable String whyUnused,
+        boolean isEffective, List<FailedReader> rejectedBy) {
+    public PropertyCheckResult {
+        rejectedBy = List.copyOf(rejectedBy);
+    }
+
+    PropertyCheckResult with(PropertyUsage other) {
+        return new PropertyCheckResult(other, needsRestart, whyUnknown, whyUnused, isEffective, rejectedBy);
+    }
+
+    /** Without the classes, sources and other names of the application. */
+    PropertyCheckResult withoutDetails() {
+        PropertyUsage.Shadow shadow = usage.shadowedBy();
+        PropertyUsage bare = new PropertyUsage(usage.effect(), List.of(), List.of(), null,
+                shadow == null ? null : new PropertyUsage.Shadow(shadow.name(), "hidden", shadow.ordinal()));
+        return new PropertyCheckResult(bare, needsRestart, whyUnknown == null ? null : "is unknown there",
+                whyUnused == null ? null : "is not used there", isEffective, List.of());
+    }
+}

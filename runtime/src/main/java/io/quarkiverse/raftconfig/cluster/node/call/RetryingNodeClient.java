@@ -1,0 +1,244 @@
+package io.quarkiverse.raftconfig.cluster.node.call;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.NoLeader;
+import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ContextArguments;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+
+/**
+ * Reads and proposes through the node of this process, and repeats what can be repeated. Stages complete on any thread,
+ * and fail with the exceptions of the Java API.
+ */
+public final class RetryingNodeClient {
+    private static final long RETRY_MILLIS = 50;
+
+    private final Node node;
+    private final CallingThread thread;
+    private final ClientSessions sessions = new ClientSessions();
+
+    public RetryingNodeClient(Node node, CallingThread thread) {
+        this.node = node;
+        this.thread = thread;
+    }
+
+    public Node node() {
+        return node;
+    }
+
+    /** What this node gets, if it follows with a token for one application; otherwise null. */
+    public @Nullable TokenScope scope() {
+        return node instanceof FollowerNode follower ? follower.scope() : null;
+    }
+
+    public CallingThread thread() {
+        return thread;
+    }
+
+    public Deadline deadline(Duration timeout) {
+        return Deadline.after(node.limits().request(timeout), node);
+    }
+
+    public CompletableFuture<PublishedState> reading(ReadOptions options) {
+        return reading(options, deadline(options.timeout()));
+    }
+
+    /** @param deadline in place of the timeout in {@code options} */
+    public CompletableFuture<PublishedState> reading(ReadOptions options, Deadline deadline) {
+        CompletionStage<PublishedState> fresh = options.linearizable()
+                ? node.readLinearizable(deadline.leftMillis())
+                : CompletableFuture.completedFuture(node.state());
+        return withApiFailure(
+                fresh.thenCompose(state -> state.revision() >= options.minRevision() ? CompletableFuture.completedFuture(state)
+                        : node.awaitRevision(options.minRevision(), deadline.leftMillis())));
+    }
+
+    /** A linearizable read. On a follower, a member also checks {@code write}: see {@link FollowerNode#readForDryRun}. */
+    public CompletableFuture<PublishedState> readingForDryRun(StampedCommand write, Deadline deadline,
+            Consumer<CombinedCheckResults> checkResults) {
+        return withApiFailure(node instanceof FollowerNode follower
+                ? orRefused(follower.readForDryRun(write, deadline.leftMillis(), checkResults))
+                : node.readLinearizable(deadline.leftMillis()));
+    }
+
+    /**
+     * Asks other applications whether they can use the new values of a write that has passed all other checks. The next stage
+     * runs on a thread that may block.
+     *
+     * @param isForFollower whether a follower has sent the write to this member
+     * @return fails with {@link Refused} if one of them rejects the write
+     */
+    public CompletableFuture<CombinedCheckResults> askingOthers(Supplier<CheckRequest> checkRequest, boolean isForFollower,
+            boolean isDryRun, Deadline deadline) {
+        if (!(node instanceof MemberNode member)) {
+            // The member that gets the write of this follower asks them.
+            return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
+        }
+        CompletableFuture<CombinedCheckResults> answer = (isForFollower
+                ? member.checkForFollower(checkRequest, isDryRun, deadline.leftMillis())
+                : member.check(checkRequest, isDryRun, deadline.leftMillis())).toCompletableFuture();
+        return (answer.isDone() ? answer : answer.thenApplyAsync(Function.identity(), thread.others()))
+                .thenApply(checkResults -> {
+                    if (!checkResults.violations().isEmpty()) {
+                        throw CodedExceptions.refused(checkResults.violations());
+                    }
+                    return checkResults;
+                });
+    }
+
+    /**
+     * Sends {@code command} to the leader, and returns any outcome. If no time is left, sends nothing and fails with
+     * {@link NoLeader}.
+     *
+     * @param checkResults on a follower, gets those of the applications that the member has asked
+     */
+    public CompletableFuture<Outcome> proposing(Command command, Deadline deadline,
+            Consumer<CombinedCheckResults> checkResults) {
+        if (deadline.isOver()) {
+            return CompletableFuture.failedFuture(new NoLeader("the timeout expired before the write was sent to a leader"));
+        }
+        return withApiFailure(orRefused(node instanceof FollowerNode follower
+                ? follower.propose(command, deadline.leftMillis(), checkResults)
+                : node.propose(command, deadline.leftMillis())));
+    }
+
+    /** A member may reject the write of a follower. */
+    private static <T> CompletionStage<T> orRefused(CompletionStage<T> stage) {
+        return stage.exceptionallyCompose(failure -> {
+            Throwable cause = RequestFailedException.unwrapped(failure);
+            return CompletableFuture.failedFuture(
+                    cause instanceof RequestFailedException failed && failed.kind() == RequestFailure.CONFLICT
+                            ? CodedExceptions.refused(violationsOfMember(failed))
+                            : cause);
+        });
+    }
+
+    /** They are all about the write as a whole, as with a member of an earlier version, which sends only one text. */
+    private static List<CodedViolation> violationsOfMember(RequestFailedException failed) {
+        List<CodedViolation> violations = failed.violations().isEmpty()
+                ? List.of(ReasonCode.REJECTED_BY_MEMBER.of(String.valueOf(failed.getMessage())).at(""))
+                : failed.violations().stream()
+                        .map(it -> it.reason().withMessage("is rejected: " + it.sentence().strip()).at(it.name())).toList();
+        return violations.stream().map(it -> forwarded(it).at("write")).toList();
+    }
+
+    private static CodedReason forwarded(CodedViolation ofMember) {
+        return ofMember.reason().with(ContextArguments.FORWARDED, true).with(ContextArguments.PROPERTY,
+                ofMember.name().isEmpty() ? null : ofMember.name());
+    }
+
+    /**
+     * As {@link #proposing}, but the write is applied at most once, even if the leader fails and the node sends it again. A
+     * write with an idempotency key needs no session for that.
+     */
+    public CompletableFuture<Outcome> proposingOnce(StampedCommand write, Deadline deadline,
+            Consumer<CombinedCheckResults> checkResults) {
+        if (write.idempotencyKey() != null) {
+            return proposing(write, deadline, checkResults);
+        }
+        Executor others = thread.others();
+        ClientSessions.Session session = sessions.take();
+        return proposing(session.next(write, node.state().lastApplied()), deadline, checkResults)
+                .whenComplete((outcome, failure) -> sessions.giveBack(session))
+                .thenCompose(outcome -> {
+                    // The write was not applied, because this node was too far behind for its new session: try again. Not on
+                    // the loop, where a write has no span.
+                    return outcome instanceof Outcome.Forgotten
+                            ? CompletableFuture.completedFuture(write)
+                                    .thenComposeAsync(again -> proposingOnce(again, deadline, checkResults), others)
+                            : CompletableFuture.completedFuture(outcome);
+                });
+    }
+
+    /**
+     * Raises the feature level to {@code level} if necessary.
+     *
+     * @return empty if all members can read it; otherwise the reason why not
+     */
+    public CompletableFuture<String> raisingFeatureLevel(int level, Deadline deadline) {
+        if (node.status().reads(level)) {
+            return CompletableFuture.completedFuture("");
+        }
+        if (!(node instanceof MemberNode member)) {
+            return CompletableFuture.completedFuture(
+                    "this node is a follower, which can't raise the feature level. Send the write to a member");
+        }
+        long leftMillis = deadline.leftMillis();
+        return member.askLeader(new PeerRequest.RaiseFeatureLevel(leftMillis, level))
+                .toCompletableFuture()
+                .thenApply(done -> "")
+                .exceptionallyCompose(failure -> {
+                    Throwable cause = RequestFailedException.unwrapped(failure);
+                    RequestFailure kind = cause instanceof RequestFailedException failed ? failed.kind() : null;
+                    if (kind == RequestFailure.CONFLICT) {
+                        return CompletableFuture.completedFuture("the feature level of the cluster can't be raised to "
+                                + level + ", which this needs (" + cause.getMessage() + ")");
+                    } else if (kind == RequestFailure.CHANGE_IN_PROGRESS && leftMillis > RETRY_MILLIS) {
+                        // Another node is raising it.
+                        return afterPause().thenCompose(passed -> raisingFeatureLevel(level, deadline));
+                    }
+                    return CompletableFuture.failedFuture(apiException(cause));
+                });
+    }
+
+    /** Completes when it is worth trying again. */
+    public static CompletableFuture<Void> afterPause() {
+        return CompletableFuture.runAsync(() -> {
+        }, CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS));
+    }
+
+    /** The same result; a failure becomes an exception of the API. */
+    private static <T> CompletableFuture<T> withApiFailure(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().exceptionally(failure -> {
+            throw apiException(failure);
+        });
+    }
+
+    public static RuntimeException apiException(Throwable failure) {
+        Throwable cause = RequestFailedException.unwrapped(failure);
+        if (cause instanceof RequestFailedException failed) {
+            String reason = String.valueOf(failed.getMessage());
+            return switch (failed.kind()) {
+                case NO_LEADER -> failed.violations().isEmpty() ? new NoLeader(reason)
+                        : CodedExceptions.create(forwarded(failed.violations().get(0)), NoLeader::new);
+                case OUTCOME_UNKNOWN -> new OutcomeUnknown(reason);
+                case STORE_FULL -> new LimitExceeded(LimitExceeded.Kind.STORE_FULL, reason);
+                case TOO_MANY_REQUESTS -> new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, reason);
+                // Only changes of the members fail with these.
+                case MEMBERSHIP_MISMATCH, CHANGE_IN_PROGRESS, CONFLICT -> failed;
+            };
+        }
+        return cause instanceof RuntimeException unexpected ? unexpected : new CompletionException(cause);
+    }
+}

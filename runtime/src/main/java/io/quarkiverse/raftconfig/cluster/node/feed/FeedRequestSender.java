@@ -1,0 +1,106 @@
+package io.quarkiverse.raftconfig.cluster.node.feed;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
+import io.quarkiverse.raftconfig.cluster.follow.FollowEffects;
+import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
+import io.quarkiverse.raftconfig.cluster.follow.ReturnAddress;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+
+/** What the application of a follower asks the members. Lives on the loop; questions can come from any thread. */
+final class FeedRequestSender {
+    private final NodeEventLoop loop;
+    private final Consumer<FollowInput> inputs;
+    private final Map<ReturnAddress, CompletableFuture<FeedResponse>> open = new TreeMap<>();
+    private final AtomicInteger writes = new AtomicInteger();
+    private final AtomicInteger reads = new AtomicInteger();
+    private long last;
+    /** Why nothing can be asked now; null if it can. */
+    private @Nullable String obstacle = "this node does not follow a member yet";
+
+    FeedRequestSender(NodeEventLoop loop, Consumer<FollowInput> inputs) {
+        this.loop = loop;
+        this.inputs = inputs;
+    }
+
+    /** From now on, questions are sent to the members. */
+    void begin() {
+        obstacle = null;
+    }
+
+    /**
+     * Asks a member.
+     *
+     * @return fails with a {@link RequestFailedException}
+     */
+    <R extends FeedResponse> CompletionStage<R> ask(FeedRequest request, long timeoutMillis, Class<R> type) {
+        AtomicInteger inProgress = request instanceof FeedRequest.Write ? writes : reads;
+        inProgress.incrementAndGet();
+        return CompletableFuture.completedFuture(request)
+                .thenComposeAsync(asked -> ask(asked, timeoutMillis), loop::execute)
+                .thenApply(response -> resultOf(response, type)).whenComplete((done, failure) -> inProgress.decrementAndGet());
+    }
+
+    private CompletableFuture<FeedResponse> ask(FeedRequest request, long timeoutMillis) {
+        if (obstacle != null) {
+            throw new RequestFailedException(RequestFailure.NO_LEADER, obstacle);
+        }
+        ReturnAddress returnAddress = new ReturnAddress(ReturnAddress.OWN, ++last);
+        CompletableFuture<FeedResponse> response = new CompletableFuture<>();
+        open.put(returnAddress, response);
+        inputs.accept(new FollowInput.Ask(returnAddress, timeoutMillis, request));
+        return response;
+    }
+
+    private static <R extends FeedResponse> R resultOf(FeedResponse response, Class<R> type) {
+        if (response instanceof FeedResponse.Failed failed) {
+            throw new RequestFailedException(switch (failed.kind()) {
+                case UNAVAILABLE -> RequestFailure.NO_LEADER;
+                case OUTCOME_UNKNOWN -> RequestFailure.OUTCOME_UNKNOWN;
+                case STORE_FULL -> RequestFailure.STORE_FULL;
+                case TOO_MANY_REQUESTS -> RequestFailure.TOO_MANY_REQUESTS;
+                case REFUSED -> RequestFailure.CONFLICT;
+            }, failed.reason(), failed.violations());
+        }
+        if (!type.isInstance(response)) {
+            throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, "a member has answered another question");
+        }
+        return type.cast(response);
+    }
+
+    /** Returns whether this was the answer to a question of this application. */
+    boolean answered(FollowEffects.Answered answer) {
+        CompletableFuture<FeedResponse> asked = open.remove(answer.returnAddress());
+        return asked != null && asked.complete(answer.response());
+    }
+
+    /** All open questions fail, and all that come later. */
+    void stop(String reason) {
+        obstacle = reason;
+        List.copyOf(open.values())
+                .forEach(it -> it.complete(new FeedResponse.Failed(FeedResponse.FailureCause.OUTCOME_UNKNOWN, reason)));
+        open.clear();
+    }
+
+    /** From any thread. */
+    int writesInProgress() {
+        return writes.get();
+    }
+
+    /** From any thread. */
+    int readsInProgress() {
+        return reads.get();
+    }
+}

@@ -1,0 +1,35 @@
+package io.quarkiverse.raftconfig.cluster.node.feed;
+
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.properties.state.Command;
+
+/** Decides what followers may write. */
+public interface FollowerWritePolicy {
+    enum Purpose {
+        WRITE,
+        /** The follower has sent this write before, so it may be applied already. */
+        COPY,
+        DRY_RUN
+    }
+
+    /**
+     * @param command to be proposed for the follower
+     * @param checkResults of the applications that were asked about it
+     */
+    record Accepted(Command command, CombinedCheckResults checkResults) {
+    }
+
+    /**
+     * Called on the loop of the followers' port.
+     *
+     * @param follower its name; null if it has none
+     * @param command as the follower has sent it
+     * @return fails with a {@link RequestFailedException}: of kind {@code CONFLICT} if the follower may not write this
+     */
+    CompletionStage<Accepted> accepted(@Nullable String follower, byte[] command, Purpose purpose, long timeoutMillis);
+}

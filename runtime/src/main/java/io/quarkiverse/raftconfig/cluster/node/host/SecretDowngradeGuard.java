@@ -1,0 +1,59 @@
+package io.quarkiverse.raftconfig.cluster.node.host;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+
+/**
+ * Keeps a leader from replacing an encrypted value with clear text. The member that has encoded a write may not have known yet
+ * that the value is secret.
+ */
+final class SecretDowngradeGuard {
+
+    /** By name, the last entry that may encrypt it and is not applied yet. */
+    private final Map<String, Long> pending = new HashMap<>();
+
+    /** {@code command} is in the log at {@code index}, or is about to be. */
+    void note(Command command, long index) {
+        Transaction transaction = transactionIn(command);
+        if (transaction != null) {
+            transaction.encryptedNames().filter(name -> !Proposal.isStored(name))
+                    .forEach(name -> pending.put(Plans.nameOf(name), index));
+        }
+    }
+
+    void clear() {
+        pending.clear();
+    }
+
+    /** Why {@code command} must not be appended; null if it may be. */
+    @Nullable
+    String refusal(Command command, PublishedState applied) {
+        pending.values().removeIf(index -> index <= applied.lastApplied());
+        Transaction transaction = transactionIn(command);
+        if (transaction == null) {
+            return null;
+        }
+        Predicate<String> isEncrypted = applied.encryptedNames();
+        return transaction.clearTextNames().map(InternalNames::propertyOf)
+                .filter(isEncrypted.or(pending::containsKey)).findFirst()
+                .map(name -> name + " has just become secret. Send the write again").orElse(null);
+    }
+
+    private static @Nullable Transaction transactionIn(Command command) {
+        return (command instanceof SessionCommand sessionCommand ? sessionCommand.write()
+                : command) instanceof Transaction transaction
+                        ? transaction
+                        : null;
+    }
+}

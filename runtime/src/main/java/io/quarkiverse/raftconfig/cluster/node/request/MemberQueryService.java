@@ -1,0 +1,185 @@
+package io.quarkiverse.raftconfig.cluster.node.request;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
+import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+
+/**
+ * Questions that each member answers for itself, whether it leads or not: whether it shows a revision, what its application
+ * knows, and what only its followers know. Lives on the loop.
+ */
+public final class MemberQueryService extends NodePart {
+    /** For each place, so that an answer fits into a frame. */
+    private static final int REJECTED_NAMES_MAX = 20;
+
+    private volatile LongFunction<CompletableFuture<List<RejectedValues>>> catchUp = revision -> CompletableFuture
+            .completedFuture(List.of());
+    private volatile @Nullable Function<PeerRequest.ToApplication, CompletionStage<Bytes>> application;
+    private volatile @Nullable BiFunction<NodeId, Bytes, CompletionStage<Bytes>> followers;
+    private volatile Consumer<Set<NodeId>> onMembers = connected -> {
+    };
+
+    MemberQueryService(HostParts parts) {
+        super(parts);
+    }
+
+    /**
+     * Asks each member once, and it answers when it shows {@code revision} and its application has the new values. Waits for
+     * all members that are connected.
+     *
+     * @param deadlineMillis on the clock of {@link NodeEventLoop#nowMillis}
+     * @return for each member that has answered by then, what its application has rejected
+     */
+    public CompletionStage<SortedMap<NodeId, List<RejectedValues>>> awaitOnMembers(long revision, long deadlineMillis) {
+        availability.mustServe();
+        SortedMap<NodeId, List<RejectedValues>> answers = new TreeMap<>();
+        List<CompletableFuture<?>> asked = new ArrayList<>();
+        long leftMillis = Math.max(1, deadlineMillis - loop.nowMillis());
+        for (ReplicaId member : host.core().membership().replicas()) {
+            CompletionStage<PeerResponse> answer = member.equals(self) ? awaitHere(revision, deadlineMillis)
+                    : transport.request(member.node(), new PeerRequest.AwaitRevision(leftMillis, revision), leftMillis);
+            asked.add(answer.thenAccept(response -> {
+                if (response instanceof PeerResponse.Done) {
+                    answers.put(member.node(), List.of());
+                } else if (response instanceof PeerResponse.Rejected rejected) {
+                    answers.put(member.node(), rejected.places());
+                }
+            }).toCompletableFuture());
+        }
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new)).handle((done, failure) -> answers);
+    }
+
+    CompletionStage<PeerResponse> answer(PeerRequest.AwaitRevision question) {
+        return awaitHere(question.revision(), loop.nowMillis() + question.timeoutMillis());
+    }
+
+    private CompletionStage<PeerResponse> awaitHere(long revision, long deadlineMillis) {
+        return waits.untilRevision(revision, deadlineMillis).thenCompose(reason -> reason != null
+                ? PeerResponse.failed(RequestFailure.NO_LEADER, "this node did not reach the revision in time")
+                : awaitApplication(revision, deadlineMillis));
+    }
+
+    private CompletionStage<PeerResponse> awaitApplication(long revision, long deadlineMillis) {
+        CompletableFuture<List<RejectedValues>> caughtUp = catchUp.apply(revision);
+        if (!caughtUp.isDone()) {
+            var unused = caughtUp
+                    .whenComplete((places, failure) -> NodeEventLoop.unlessStopped(() -> loop.execute(waits::checkConditions)));
+        }
+        return waits.until(caughtUp::isDone, deadlineMillis).thenApply(reason -> {
+            if (reason != null || caughtUp.isCompletedExceptionally()) {
+                return new PeerResponse.Failed(RequestFailure.NO_LEADER, "the application did not use the revision in time");
+            }
+            List<RejectedValues> places = caughtUp.join().stream().map(it -> new RejectedValues(it.place(), it.reason(),
+                    it.names().stream().limit(REJECTED_NAMES_MAX).toList())).toList();
+            return places.isEmpty() ? new PeerResponse.Done() : new PeerResponse.Rejected(places);
+        });
+    }
+
+    /**
+     * From any thread.
+     *
+     * @param catchUp brings the application to a revision, and returns what it has rejected; must not block
+     */
+    public void catchUpWith(LongFunction<CompletableFuture<List<RejectedValues>>> catchUp) {
+        this.catchUp = catchUp;
+    }
+
+    /** Lets other nodes ask the application on this one. From any thread. */
+    public void answerWith(Function<PeerRequest.ToApplication, CompletionStage<Bytes>> application) {
+        this.application = application;
+    }
+
+    CompletionStage<PeerResponse> answer(PeerRequest.ToApplication question) {
+        Function<PeerRequest.ToApplication, CompletionStage<Bytes>> asked = application;
+        return asked == null ? PeerResponse.failed(RequestFailure.CONFLICT,
+                "the application there has no HTTP API, or is not ready for questions yet")
+                : asked.apply(question).thenApply(PeerResponse.FromApplication::new);
+    }
+
+    public CompletionStage<Bytes> askApplication(NodeId node, PeerRequest.ToApplication question) {
+        availability.mustServe();
+        return transport.request(node, question, question.timeoutMillis()).handle((response, failure) -> {
+            if (response instanceof PeerResponse.FromApplication reply) {
+                return reply.json();
+            }
+            throw new RequestFailedException(RequestFailure.CONFLICT,
+                    "node " + node + " can't be asked: " + reason(response, failure));
+        });
+    }
+
+    /**
+     * Lets other members send frames to this one: see {@link PeerRequest.OfFollowers}. From any thread.
+     *
+     * @param followers gets the member that asks, and its message
+     * @param onMembers gets the other members that are connected, whenever that changes
+     */
+    public void answerForFollowers(BiFunction<NodeId, Bytes, CompletionStage<Bytes>> followers,
+            Consumer<Set<NodeId>> onMembers) {
+        this.followers = followers;
+        this.onMembers = onMembers;
+    }
+
+    /** To be called when other nodes are connected than before. */
+    public void peersChanged() {
+        onMembers.accept(transport.connected().keySet());
+    }
+
+    CompletionStage<PeerResponse> answer(NodeId from, PeerRequest.OfFollowers question) {
+        BiFunction<NodeId, Bytes, CompletionStage<Bytes>> asked = followers;
+        return asked == null ? PeerResponse.failed(RequestFailure.CONFLICT, "this node does not serve followers")
+                : asked.apply(from, question.message()).thenApply(PeerResponse.OfFollowers::new);
+    }
+
+    /**
+     * @param members which of the other members are asked
+     * @return the answers that arrive before the deadline
+     */
+    public CompletionStage<List<Bytes>> askAboutFollowers(Predicate<NodeId> members, Bytes message, long deadlineMillis) {
+        PeerRequest question = new PeerRequest.OfFollowers(message);
+        long leftMillis = Math.max(1, deadlineMillis - loop.nowMillis());
+        List<Bytes> received = new ArrayList<>();
+        List<CompletableFuture<?>> asked = new ArrayList<>();
+        transport.connected().keySet().stream()
+                .filter(it -> members.test(it) && transport.featureLevel(it) >= question.featureLevel())
+                .forEach(it -> asked.add(transport.request(it, question, leftMillis)
+                        .thenAccept(response -> {
+                            if (response instanceof PeerResponse.OfFollowers reply) {
+                                received.add(reply.message());
+                            }
+                        }).toCompletableFuture()));
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new)).handle((done, failure) -> received);
+    }
+
+    private static String reason(@Nullable PeerResponse response, @Nullable Throwable failure) {
+        if (response instanceof PeerResponse.Failed failed) {
+            return failed.reason();
+        }
+        return RequestFailedException.cause(failure) instanceof PeerTransport.NotConnectedException
+                ? "it is not connected with this one"
+                : RequestFailedException.describe(failure);
+    }
+}

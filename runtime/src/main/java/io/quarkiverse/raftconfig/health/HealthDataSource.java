@@ -1,0 +1,29 @@
+package io.quarkiverse.raftconfig.health;
+
+import java.util.Set;
+
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
+
+/** The data for the health checks. Never blocks. */
+public interface HealthDataSource {
+    NodeStatus status();
+
+    /** Whether the application is shutting down. */
+    boolean stopping();
+
+    /** When the node is ready. */
+    Readiness readiness();
+
+    /** Whether the node has had the current values since its start or, as a follower, has waited for them in vain. */
+    boolean hasSettled();
+
+    /** Which replicated values the application gets: {@code all}, {@code none}, or those of a revision. */
+    String startupValues();
+
+    /** The ids of keys for secret values that this node lacks: its application does not see those values. */
+    Set<String> missingKeys();
+
+    /** Whether the node's event loop still runs tasks. */
+    boolean loopIsResponding();
+}

@@ -1,0 +1,127 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+import jakarta.validation.ConstraintViolation;
+import jakarta.validation.Path;
+import jakarta.validation.ValidationException;
+import jakarta.validation.Validator;
+import jakarta.validation.metadata.ConstraintDescriptor;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.LiveValue;
+import io.quarkiverse.raftconfig.compat.QuarkusCompat;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+
+/** Checks a value against the constraints of the place that declares it, with the application's validator. */
+record ConstraintChecker(Validator validator, ClassLoader application) {
+    /** @return the violated constraints, without the value */
+    List<CodedReason> broken(PropertyDeclaration declaration, Object value) {
+        if (declaration.constraints().isEmpty()) {
+            return List.of();
+        }
+        try {
+            Class<?> type = Class.forName(declaration.declaredIn(), false, application);
+            Set<? extends ConstraintViolation<?>> violations;
+            Wrapped wrapped;
+            String member = declaration.member();
+            if (member.endsWith("()")) {
+                Method method = type.getMethod(member.substring(0, member.length() - 2));
+                wrapped = wrapped(method.getGenericReturnType(), declaration.type(), value);
+                violations = validator.forExecutables().validateReturnValue(unread(type), method, wrapped.value);
+            } else {
+                Field field = type.getDeclaredField(member);
+                wrapped = wrapped(field.getGenericType(), declaration.type(), value);
+                violations = validator.validateValue(type, member, wrapped.value);
+            }
+            return violations.stream().filter(it -> depth(it.getPropertyPath()) >= wrapped.depth)
+                    .map(it -> reason(it, declaration)).sorted(Comparator.comparing(CodedReason::message)).distinct().toList();
+        } catch (ReflectiveOperationException | LinkageError | ValidationException e) {
+            RaftConfigLog.LOG.constraintsNotChecked(declaration.name(), declaration.declaredIn(), e.getClass().getName());
+            return List.of();
+        }
+    }
+
+    /** A mapping without values: the validator needs only its class. */
+    private static Object unread(Class<?> mapping) throws ReflectiveOperationException {
+        return QuarkusCompat.CURRENT.implementation(mapping).getConstructor().newInstance();
+    }
+
+    /**
+     * @param value as the place returns it
+     * @param depth the number of containers added around the written value, whose own constraints don't apply to it
+     */
+    private record Wrapped(Object value, int depth) {
+    }
+
+    private static Wrapped wrapped(Type declared, ValueType written, Object value) {
+        ValueType type = ValueType.of(declared);
+        if (type.equals(written) || !(declared instanceof ParameterizedType generic)) {
+            return new Wrapped(value, 0);
+        }
+        Type[] arguments = generic.getActualTypeArguments();
+        Wrapped content = wrapped(arguments[arguments.length - 1], written, value);
+        if (type.is(Optional.class)) {
+            return new Wrapped(Optional.of(content.value), content.depth);
+        } else if (type.is(LiveValue.class)) {
+            return new Wrapped((LiveValue<Object>) () -> content.value, content.depth);
+        } else if (type.is(List.class)) {
+            return new Wrapped(List.of(content.value), content.depth + 1);
+        } else if (type.is(Set.class)) {
+            return new Wrapped(Set.of(content.value), content.depth + 1);
+        } else if (type.is(Map.class)) {
+            return new Wrapped(Map.of("", content.value), content.depth + 1);
+        }
+        return new Wrapped(value, 0);
+    }
+
+    private static long depth(Path path) {
+        return StreamSupport.stream(path.spliterator(), false).filter(Path.Node::isInIterable).count();
+    }
+
+    /**
+     * A message may contain the value. So only the annotation's own messages are used, if they don't refer to the value.
+     * Message keys are only trusted if they are those of Jakarta Validation.
+     */
+    private static CodedReason reason(ConstraintViolation<?> violation, PropertyDeclaration declaration) {
+        ConstraintDescriptor<?> constraint = violation.getConstraintDescriptor();
+        String rule = text(constraint);
+        String template = violation.getMessageTemplate();
+        boolean known = !template.contains("{") || template.startsWith("{jakarta.validation.constraints.");
+        boolean safe = known && template.equals(constraint.getMessageTemplate());
+        return ReasonCode.CONSTRAINT_VIOLATED.of(safe ? violation.getMessage() + ", " + rule : rule, declaration.declaredBy())
+                .withParts("constraint", ConstraintDetails.of(rule)).with("explanation", safe ? violation.getMessage() : null);
+    }
+
+    /** The annotation with the attributes that are set, except those that every constraint has. */
+    private static String text(ConstraintDescriptor<?> constraint) {
+        Class<? extends Annotation> type = constraint.getAnnotation().annotationType();
+        Map<String, Object> values = constraint.getAttributes();
+        String attributes = Stream.of(type.getDeclaredMethods()).sorted(Comparator.comparing(Method::getName))
+                .filter(it -> isShown(it, values.get(it.getName())))
+                .map(it -> it.getName() + "=" + values.get(it.getName())).collect(Collectors.joining(", "));
+        return "@" + type.getSimpleName() + (attributes.isEmpty() ? "" : "(" + attributes + ")");
+    }
+
+    private static boolean isShown(Method attribute, @Nullable Object value) {
+        return switch (attribute.getName()) {
+            case "message", "groups", "payload" -> false;
+            default -> value != null && !value.getClass().isArray() && !value.equals(attribute.getDefaultValue());
+        };
+    }
+}

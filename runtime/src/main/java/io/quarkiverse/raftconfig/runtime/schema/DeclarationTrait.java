@@ -1,0 +1,39 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+/** What is special about a {@link PropertyDeclaration}. */
+public enum DeclarationTrait {
+    /** The name of a {@code @ConfigProperty}, not an element of it. */
+    INJECTED,
+    /** A map of values in a mapping: its last {@code *} stands for any text, also with dots. */
+    ANY_KEY,
+    /** Its converter converts the whole text, though its type may be a list or map. */
+    ONE_TEXT,
+    /** A {@code Secret} of a mapping. */
+    SECRET,
+    /** Of feature flags. They are not secrets, whatever words their names have. */
+    FLAG,
+    /** Of a live mapping or class that is also injected where it keeps its values. */
+    ALSO_KEPT,
+    /** Live only because of the setting {@code live}: the code does not ask for new values. */
+    MADE_LIVE,
+    /** In a bean that may live for a moment or until the stop, such as a {@code @Dependent} one that is looked up. */
+    LIFETIME_UNKNOWN,
+    /** Read at each lookup of a bean. Whether the application keeps that bean is not known. */
+    LOOKED_UP,
+    /** The whole {@code cron} or {@code every} of a job, with a default value in the annotation. */
+    SCHEDULE_WITH_DEFAULT,
+    /** Of a setting of another extension that can be stored. All declarations at one place are names of one setting. */
+    SETTING,
+    /** Of a {@link #SETTING}: a name that only counts if the setting has no value of its own. */
+    DEFAULT,
+    /** Of a setting of Quarkus: lists for people show another of its names. */
+    OTHER_NAME,
+    /** Of a setting below a prefix in {@code quarkus.raft-config.open}. Quarkus reads it at the start. */
+    OPENED,
+    /** As {@link #OPENED}, but the build has fixed it. */
+    FIXED,
+    /** Its converter checks flags, also those of other applications. It declares no property. */
+    FLAG_CHECK,
+    /** Its name is the beginning of the names that an extension passes to its library. It declares no property. */
+    LIBRARY
+}

@@ -1,0 +1,147 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+import jakarta.validation.Validator;
+
+import org.eclipse.microprofile.config.spi.Converter;
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.name.NameSimilarity;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
+import io.smallrye.config.SmallRyeConfig;
+
+/**
+ * Checks before a write whether the application could use a value: it must be valid at each place that declares its name.
+ * {@code writes.WriteValidator} rejects the write if not. Messages never contain the value. Thread-safe.
+ */
+public final class DeclaredValueValidator {
+    private static final String VALIDATE_UNKNOWN = SmallRyeConfig.SMALLRYE_CONFIG_MAPPING_VALIDATE_UNKNOWN;
+
+    private final Schema schema;
+    private final ValueConversion conversion;
+    private final ConstraintChecker constraints;
+    private final AllowedValues allowed;
+    private final ConfigBuilderSettings builderSettings;
+    private final boolean validatesUnknown;
+    private final Map<PropertyDeclaration, Optional<Converter<?>>> converters = new ConcurrentHashMap<>();
+
+    /**
+     * @param config of the application: with its converters
+     * @param builderSettings by which it was built
+     * @param validator of the application
+     * @param application loads the application's classes
+     */
+    public DeclaredValueValidator(Schema schema, SmallRyeConfig config, ConfigBuilderSettings builderSettings,
+            Validator validator,
+            ClassLoader application) {
+        this.schema = schema;
+        this.conversion = new ValueConversion(config, application);
+        this.constraints = new ConstraintChecker(validator, application);
+        this.allowed = new AllowedValues(application);
+        this.builderSettings = builderSettings;
+        this.validatesUnknown = validatesUnknown(config);
+    }
+
+    /** A default value is ignored: reading a {@code @ConfigProperties} class sets one, but too late for mappings. */
+    private static boolean validatesUnknown(SmallRyeConfig config) {
+        return config.getConfigValue(VALIDATE_UNKNOWN).getConfigSourceOrdinal() == Integer.MIN_VALUE
+                || config.getOptionalValue(VALIDATE_UNKNOWN, Boolean.class).orElse(true);
+    }
+
+    /**
+     * What is wrong with {@code value}, the class that declares the property, and what is allowed; empty if the value is valid.
+     */
+    public List<CodedReason> problems(String name, String value) {
+        List<CodedReason> problems = new ArrayList<>(problemsOfName(name));
+        problems.addAll(problemsWhereDeclared(name, value));
+        return problems;
+    }
+
+    /** Empty unless {@code name} is below the prefix of a mapping that does not have it. */
+    public List<CodedReason> problemsOfName(String name) {
+        return validatesUnknown && !builderSettings.ignores(name)
+                ? schema.notMappedBy(name).stream().map(it -> unmapped(name, it)).toList()
+                : List.of();
+    }
+
+    /**
+     * As {@link #problems}, if another application writes the value: names that nothing here declares are its own affair, and
+     * hidden from this application.
+     */
+    public List<CodedReason> problemsWhereDeclared(String name, String value) {
+        return schema.declarationsOf(name).stream().flatMap(it -> problems(it, value).stream()).distinct().toList();
+    }
+
+    /** Null if {@code value} is a valid flag, or the build has no check for flags. */
+    public @Nullable CodedReason problemOfFlag(String value) {
+        return schema.flagCheck().flatMap(it -> problems(it, value).stream().findFirst()).orElse(null);
+    }
+
+    /** Whether the start fails with a name below a mapping that no mapping reads. */
+    boolean validatesUnknown() {
+        return validatesUnknown;
+    }
+
+    /** A description of the allowed values. */
+    public String allowed(PropertyDeclaration declaration) {
+        return allowed.of(declaration).text();
+    }
+
+    /** The same as data, as {@code GET /schema} shows it. */
+    public Map<String, String> valueType(PropertyDeclaration declaration) {
+        return allowed.of(declaration).data();
+    }
+
+    /** All allowed values, if there are only a few: those of an enum, or true and false. Otherwise empty. */
+    public List<String> values(PropertyDeclaration declaration) {
+        return allowed.values(declaration);
+    }
+
+    private CodedReason unmapped(String name, MappingRoot root) {
+        String nearest = NameSimilarity.nearest(ParsedName.of(name).withoutProfile(),
+                schema.declarations().stream().map(PropertyDeclaration::name),
+                it -> true);
+        return ReasonCode.UNMAPPED_NAME
+                .of(root.prefix(), root.declaredIn(), nearest == null ? "" : " (did you mean " + nearest + "?)")
+                .with("didYouMean", nearest);
+    }
+
+    private List<CodedReason> problems(PropertyDeclaration declaration, String value) {
+        Converter<?> converter;
+        try {
+            converter = converters.computeIfAbsent(declaration, it -> Optional.ofNullable(conversion.of(it))).orElse(null);
+        } catch (TypeNotPresentException e) {
+            return List.of(ReasonCode.TYPE_NOT_LOADABLE.of(e.typeName(), declaration.declaredBy()));
+        }
+        if (converter == null) {
+            return List.of();
+        }
+        Object converted;
+        try {
+            converted = converter.convert(value);
+        } catch (InvalidValue e) {
+            return List.of(ReasonCode.INVALID_VALUE.of(String.valueOf(e.getMessage())));
+        } catch (RuntimeException e) {
+            // A converter of the application may throw any exception, and its message may contain the value.
+            return List.of(mismatch(ReasonCode.WRONG_TYPE, declaration));
+        }
+        if (converted == null) {
+            return declaration.optional() ? List.of()
+                    : List.of(mismatch(ReasonCode.VALUE_EMPTY, declaration));
+        }
+        return constraints.broken(declaration, converted);
+    }
+
+    private CodedReason mismatch(ReasonCode code, PropertyDeclaration declaration) {
+        AllowedValues.Allowed expected = allowed.of(declaration);
+        return code.of(expected.text(), declaration.declaredBy(), declaration.type()).withParts("expected", expected.data());
+    }
+}

@@ -1,0 +1,144 @@
+package io.quarkiverse.raftconfig.runtime.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.smallrye.config.ConfigMappings.ConfigClass;
+import io.smallrye.config.ConfigValidator;
+
+/**
+ * Finds out whether the application on this node could still start after a write. For that it repeats the parts of the start
+ * that read the written names, with the libraries that do them, the stored values and all other sources. What the application
+ * sees now does not count: it may try other values, or have been started without some. Thread-safe.
+ */
+public final class NextStartSimulator {
+
+    private static final int LOGGED_MAX = 100;
+
+    /** The problems that exist without a write. Each is logged once. */
+    private final Set<CodedViolation> logged = ConcurrentHashMap.newKeySet();
+    private final Schema schema;
+    private final PropertyDependents dependents;
+    private final HypotheticalConfig config;
+    private final DeclaredValueValidator values;
+    private final ConfigValidator validator;
+    private final Map<String, List<MappingGroup>> groupsByPrefix;
+    private final Map<String, List<ConfigClass>> platformByPrefix;
+    private final Map<String, List<PropertyDeclaration>> pointsByName;
+    private final DeclaredSettings settings;
+
+    /** @param validator checks the constraints of mappings */
+    public NextStartSimulator(Schema schema, PropertyDependents dependents, HypotheticalConfig config,
+            DeclaredValueValidator values,
+            ConfigValidator validator) {
+        this.schema = schema;
+        this.dependents = dependents;
+        this.settings = new DeclaredSettings(schema);
+        this.config = config;
+        this.values = values;
+        this.validator = validator;
+        this.groupsByPrefix = MappingGroup.of(schema, values.validatesUnknown(), config.application()).stream()
+                .collect(Collectors.groupingBy(MappingGroup::prefix));
+        Set<String> own = schema.roots().stream().map(MappingRoot::declaredIn).collect(Collectors.toSet());
+        this.platformByPrefix = config.builderSettings().mappings().stream().filter(it -> !own.contains(it.getType().getName()))
+                .collect(Collectors.groupingBy(ConfigClass::getPrefix));
+        this.pointsByName = schema.declarations().stream().filter(it -> it.has(DeclarationTrait.INJECTED))
+                .collect(Collectors.groupingBy(PropertyDeclaration::name));
+    }
+
+    /**
+     * Whether {@link #problems} could find one. Not if the value is fine with nothing else stored, and no other stored value
+     * can change that: then a write does not have to read the state. Never blocks, because it is called on event loops.
+     */
+    public boolean mayDependOn(Change change) {
+        List<Change> alone = List.of(change);
+        if (!dependents.areCurrent() || config.mayReplaceList(change)) {
+            return true;
+        }
+        List<StartupCheck> checks = checksFor(alone);
+        if (checks.isEmpty() || change.value() == null
+                || checks.stream().anyMatch(
+                        it -> it.combinesValues() || it instanceof PlatformCheck || it instanceof RecordedStepCheck)) {
+            return !checks.isEmpty();
+        }
+        HypotheticalState state = DecryptedState.EMPTY.after(alone);
+        return checks.stream().anyMatch(it -> !it.problems(state, true).isEmpty());
+    }
+
+    /**
+     * What would keep the application from starting after {@code changes}; empty if it could start, or can't start without
+     * them either. May block, because validators may.
+     */
+    public List<CodedViolation> problems(List<Change> changes, HypotheticalState before) {
+        HypotheticalState after = before.after(changes);
+        dependents.refresh();
+        return checksFor(config.withReplacedLists(changes, before, after)).stream()
+                .flatMap(check -> newProblems(check, before, after).stream()).distinct().toList();
+    }
+
+    private List<CodedViolation> newProblems(StartupCheck check, HypotheticalState before, HypotheticalState after) {
+        List<CodedViolation> found = check.problems(after, true);
+        if (found.isEmpty() || !passes(check, before)) {
+            return List.of();
+        }
+        return check.hasQuickCheck() ? check.problems(after, false) : found;
+    }
+
+    /** If it fails, the stored values are wrong already, or the check can't run here. A write may be a step of the repair. */
+    private boolean passes(StartupCheck check, HypotheticalState before) {
+        List<CodedViolation> problems = check.problems(before, false);
+        problems.stream().findFirst().filter(it -> logged.size() < LOGGED_MAX && logged.add(it))
+                .ifPresent(it -> RaftConfigLog.LOG.failsAlready(it.name(), it.message()));
+        return problems.isEmpty();
+    }
+
+    private List<StartupCheck> checksFor(List<Change> changes) {
+        // Log levels have a check of their own, which is much quicker than the mapping of all log settings.
+        AffectedNames affected = new AffectedNames(changes.stream().filter(it -> !LogLevelNames.isSetBy(it.name())).toList(),
+                dependents);
+        Set<String> around = new TreeSet<>();
+        affected.names().forEach(name -> {
+            around.add("");
+            around.addAll(ParsedName.of(name).beginnings());
+        });
+        List<StartupCheck> checks = new ArrayList<>();
+        Stream.concat(affected.indirect().stream(), affected.revealed().stream()).map(Schema::withoutWildcards).distinct()
+                .filter(it -> !schema.declarationsOf(it).isEmpty())
+                .forEach(it -> checks.add(new DependentCheck(it, affected, dependents.inputs(it), schema, values, config)));
+        among(groupsByPrefix, around).forEach(it -> checks.add(new MappingCheck(it, affected, schema, config, validator)));
+        among(pointsByName, around).stream().filter(affected::concern)
+                .forEach(it -> checks.add(new InjectionCheck(it, affected, config)));
+        among(platformByPrefix, around).forEach(it -> checks.add(new PlatformCheck(it, affected, dependents, config)));
+        affected.names().forEach(
+                name -> dependents.rulesOf(name).forEach(it -> checks.add(new ValueCheck(name, it, affected, config))));
+        affected.names().stream().filter(it -> affected.isWritten(it) && schema.isOpened(it)
+                && schema.declarationsOf(it).stream().anyMatch(place -> place.mapped() && NamePattern.isWild(place.name())))
+                .forEach(it -> checks.add(new KeyQuotingCheck(it, affected, config)));
+        affected.names().stream().filter(affected::isWritten).flatMap(it -> dependents.stepsReading(it).stream()).distinct()
+                .forEach(it -> checks.add(new RecordedStepCheck(it, affected, config)));
+        changes.stream().filter(it -> it.value() != null).map(Change::name).forEach(name -> settings.settingsOf(name).stream()
+                .filter(it -> it.names().contains(name)).forEach(it -> checks.add(new AliasConflictCheck(name, it.names()))));
+        return checks;
+    }
+
+    private static <T> List<T> among(Map<String, List<T>> all, Set<String> keys) {
+        List<T> found = new ArrayList<>();
+        for (String key : keys) {
+            found.addAll(all.getOrDefault(key, List.of()));
+        }
+        return found;
+    }
+}

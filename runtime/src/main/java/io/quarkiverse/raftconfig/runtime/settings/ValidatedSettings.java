@@ -1,0 +1,228 @@
+package io.quarkiverse.raftconfig.runtime.settings;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.TimeLimits;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
+import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
+import io.quarkiverse.raftconfig.cluster.wire.FeedSettings;
+import io.quarkiverse.raftconfig.cluster.wire.WireSettings;
+import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
+import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
+import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.RestrictedNames;
+import io.quarkiverse.raftconfig.properties.secrets.Keyring;
+import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.state.StoreLimits;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.RaftSettings;
+import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
+import io.quarkiverse.raftconfig.raft.codec.SharedSecret;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
+import io.quarkiverse.raftconfig.writes.WriteLimits;
+import io.quarkus.runtime.LaunchMode;
+import io.quarkus.runtime.configuration.MemorySize;
+
+/**
+ * The settings of one start: checked, and with the defaults of the launch mode.
+ *
+ * @param nodeId null if it is not set
+ * @param members the {@code host:port} of each node that founds the cluster; empty for a cluster of one
+ * @param pods null without {@code discovery.service}
+ * @param tls how the nodes secure their connections
+ * @param dataDir null for a temporary directory, the default of test mode; on a follower, null for none
+ * @param readiness {@code health.readiness}, whose default depends on {@code application}
+ * @param mapping all settings as they were read
+ * @param initial the values of all settings that were visible when the node started
+ * @param configured all names below {@code quarkus.raft-config} that are set
+ * @param timeLimits those of production, unless a test has stretched them
+ */
+public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap<NodeId, String> members,
+        @Nullable StatefulSetPods pods, PeerTls tls, @Nullable Path dataDir, Readiness readiness,
+        RaftConfigSettings mapping, Map<String, String> initial, ConfiguredSettingNames configured, TimeLimits timeLimits) {
+    public ValidatedSettings {
+        members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
+    }
+
+    public ValidatedSettings withoutMembers() {
+        return new ValidatedSettings(launchMode, nodeId, Collections.emptySortedMap(), null, tls, dataDir, readiness, mapping,
+                initial,
+                configured, timeLimits);
+    }
+
+    public NameRules nameRules(DeclaredNames declared) {
+        RaftConfigSettings.Names names = mapping.names();
+        List<String> listed = names.secretNames().orElse(List.of());
+        List<String> secret = listed.stream().filter(glob -> !glob.startsWith("!")).toList();
+        Predicate<String> plain = NameRules
+                .matching(listed.stream().filter(glob -> glob.startsWith("!")).map(glob -> glob.substring(1)).toList());
+        return new NameRules(names.protectedNames().orElse(null),
+                secret.isEmpty() ? NameRules.SECRET : NameRules.matching(secret).and(plain.negate()),
+                RestrictedNames.of(names.triedNames().orElse(List.of()), names.applicationTrial().orElse(List.of())),
+                RestrictedNames.of(names.approvedNames().orElse(List.of()), names.applicationApproval().orElse(List.of())),
+                new DeclaredNames(declared.plain().or(plain), declared.secret(), declared.settings(), declared.opened()));
+    }
+
+    /** By setting, the first glob with a profile in each list that ignores profiles. */
+    public SortedMap<String, String> globsWithIgnoredProfile() {
+        RaftConfigSettings.Names names = mapping.names();
+        SortedMap<String, String> found = new TreeMap<>();
+        Map.of("names.protected", names.protectedNames(), "names.secret", names.secretNames(), "names.trial",
+                names.triedNames(), "names.approval", names.approvedNames())
+                .forEach((setting, globs) -> globs.orElse(List.of()).stream()
+                        .filter(it -> it.startsWith("%") || it.startsWith("!%")).findFirst()
+                        .ifPresent(glob -> found.put(setting, glob)));
+        return found;
+    }
+
+    /** The setting {@code application}, or else the name in the token. */
+    public Optional<String> application() {
+        return mapping.application().or(() -> Optional.ofNullable(scope()).map(TokenScope::application));
+    }
+
+    /** Null unless {@code follow-token} is a token for one application. */
+    public @Nullable TokenScope scope() {
+        return tls.applicationToken() == null ? null : tls.applicationToken().scope();
+    }
+
+    /** The profiles whose stored properties the application reads, if these are {@code active}. The first one wins. */
+    public List<String> profiles(List<String> active) {
+        return Stream.concat(application().stream(), active.stream()).distinct().toList();
+    }
+
+    public Keyring keyring() {
+        Stream<String> previous = mapping.secrets().previousKeys().orElse(List.of()).stream().map(SharedSecret::of);
+        return new Keyring(mapping.secrets().key().map(SharedSecret::of).orElse(null),
+                Stream.concat(previous, Stream.ofNullable(tls.applicationToken()).map(ApplicationToken::secretsKey)).toList());
+    }
+
+    public WriteLimits writeLimits() {
+        RaftConfigSettings.Limits limits = mapping.limits();
+        return new WriteLimits(limits.nameSize(), (int) limits.valueSize().asLongValue(),
+                new StoreLimits(limits.properties(), limits.stateSize().asLongValue(),
+                        limits.applicationSize().map(MemorySize::asLongValue).orElse(StoreLimits.UNLIMITED)),
+                limits.transactionOperations(),
+                (int) limits.transactionSize().asLongValue(), (int) limits.importSize().asLongValue(),
+                mapping.idempotency().age().toMillis(),
+                mapping.checks().unchecked() == RaftConfigSettings.Checks.Unchecked.REJECT);
+    }
+
+    public NodeSettings node() {
+        RaftSettings defaults = RaftSettings.DEFAULTS;
+        RaftSettings raft = new RaftSettings((int) mapping.electionTimeout().toMillis(),
+                (int) mapping.heartbeatInterval().toMillis(), defaults.appendBytesMax(), defaults.inFlightMessagesMax(),
+                defaults.inFlightBytesMax(), defaults.logBytesMax());
+        return new NodeSettings(raft, members, mapping.snapshot().entries(), mapping.snapshot().size().asLongValue(),
+                mapping.limits().inFlight(), mapping.idempotency().keys(), mapping.idempotency().age().toMillis(),
+                history(), writeLimits().store(), membership(), NodeSettings.SNAPSHOT_CHUNK_BYTES,
+                mapping.checks().timeout().toMillis());
+    }
+
+    /** The history may use as much memory as the current values. */
+    private HistoryLimits history() {
+        return new HistoryLimits(mapping.history().revisions(), mapping.history().age().toMillis(),
+                mapping.limits().stateSize().asLongValue());
+    }
+
+    private MembershipSettings membership() {
+        return new MembershipSettings(tls.allowsPeers(), join(), ownAddress(),
+                mapping.voters().orElse(pods == null ? 0 : pods.founders()),
+                mapping.replaceLostAfter().map(Duration::toMillis).orElse(0L),
+                mapping.removeGoneAfter().map(Duration::toMillis).orElse(0L));
+    }
+
+    /** Members that a node without data asks to add it; empty for none. */
+    public List<String> join() {
+        return pods == null ? mapping.join().orElse(List.of()) : pods.join();
+    }
+
+    /** Whether this node is not a member. */
+    public boolean isFollower() {
+        return isFollower(launchMode, mapping);
+    }
+
+    static boolean isFollower(LaunchMode launchMode, RaftConfigSettings mapping) {
+        return (mapping.follow().isPresent() || isBestEffort(mapping)) && !isOnItsOwn(launchMode, mapping);
+    }
+
+    static boolean isBestEffort(RaftConfigSettings mapping) {
+        return mapping.startup().mode() == RaftConfigSettings.Startup.Mode.BEST_EFFORT;
+    }
+
+    /** The {@code host:port} of each node that this one follows; empty for a member. */
+    public List<String> follow() {
+        return isOnItsOwn(launchMode, mapping) ? List.of() : follow(mapping);
+    }
+
+    /** Empty if nobody can follow this node. */
+    public OptionalInt followersPort() {
+        return isOnItsOwn(launchMode, mapping) ? OptionalInt.empty() : mapping.followers().port();
+    }
+
+    /**
+     * In dev mode and tests, a node without {@code node-id} has nothing to do with those of production. Their settings may
+     * apply to all profiles. {@code follow-in-dev-mode} is the exception.
+     */
+    static boolean isOnItsOwn(LaunchMode launchMode, RaftConfigSettings mapping) {
+        return launchMode.isDevOrTest() && mapping.nodeId().isEmpty() && !followsInDevMode(launchMode, mapping);
+    }
+
+    static boolean followsInDevMode(LaunchMode launchMode, RaftConfigSettings mapping) {
+        return launchMode == LaunchMode.DEVELOPMENT && mapping.followInDevMode();
+    }
+
+    static List<String> follow(RaftConfigSettings mapping) {
+        return mapping.follow().orElse(List.of()).stream().map(String::strip).toList();
+    }
+
+    /** The address at which other nodes can probably reach this one; null if unknown. */
+    private @Nullable String ownAddress() {
+        RaftConfigSettings.Peer peer = mapping.peer();
+        if (peer.advertised().isPresent()) {
+            return peer.advertised().get();
+        } else if (pods != null) {
+            return pods.ownAddress();
+        }
+        try {
+            boolean any = InetAddress.getByName(peer.host()).isAnyLocalAddress();
+            String host = any ? InetAddress.getLocalHost().getHostName() : peer.host();
+            String address = new HostAndPort(host, peer.port()).toString();
+            return HostAndPort.isValid(address) ? address : null;
+        } catch (UnknownHostException e) {
+            return null;
+        }
+    }
+
+    public WireSettings wire() {
+        return WireSettings.of(mapping.peer().host(), mapping.peer().port(), (int) mapping.heartbeatInterval().toMillis(),
+                (int) mapping.electionTimeout().toMillis(), timeLimits);
+    }
+
+    /** The links with followers, and with the nodes that this one follows. */
+    public FeedSettings feed() {
+        RaftConfigSettings.Followers followers = mapping.followers();
+        return FeedSettings.of(followers.host(), followersPort().orElse(0), followers.max(), timeLimits);
+    }
+
+    /** Without values: some are secret. */
+    @Override
+    public String toString() {
+        return "Settings" + initial.keySet();
+    }
+}

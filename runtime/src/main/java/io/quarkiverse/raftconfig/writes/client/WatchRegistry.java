@@ -1,0 +1,49 @@
+package io.quarkiverse.raftconfig.writes.client;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.NoLeader;
+import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+
+/** The watches that are open on this node, by the Java API and the HTTP API. Thread-safe. */
+final class WatchRegistry implements NodeListener {
+    private final int max;
+    private final Set<WatchCursor> open = ConcurrentHashMap.newKeySet();
+    private boolean ended;
+
+    WatchRegistry(int max) {
+        this.max = max;
+    }
+
+    synchronized WatchCursor open(ConfigClient client, WatchParameters parameters) {
+        if (ended) {
+            throw new NoLeader("this node is stopping: use another one");
+        } else if (open.size() >= max) {
+            throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, "too many watches are open on this node "
+                    + "(at most " + max + ", quarkus.raft-config.limits.watches). Use another node, or retry later");
+        }
+        WatchCursor watch = new WatchCursor(client, parameters, open::remove);
+        open.add(watch);
+        return watch;
+    }
+
+    int count() {
+        return open.size();
+    }
+
+    /** Notifies all readers, without waiting for them. */
+    @Override
+    public void stateChanged(PublishedState before, PublishedState after) {
+        open.forEach(WatchCursor::wake);
+    }
+
+    void end() {
+        synchronized (this) {
+            ended = true;
+        }
+        open.forEach(WatchCursor::end);
+    }
+}

@@ -1,0 +1,185 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+
+/** Whom a node serves, and whom it refers to others. */
+class FeedProtocolTest {
+    private static final ClusterId CLUSTER = new ClusterId(1, 1);
+
+    private final FeedProtocol feedProtocol = new FeedProtocol(2, null);
+    private long now = 1_000;
+
+    @Test
+    void aFullNodeRefersOthersToItsFollowersThatServe() {
+        // given a node with two followers, one of which serves
+        publish();
+        follow(1, "one:1");
+        follow(2, null);
+
+        // when a third one comes, then it is referred to that one, and gets nothing else
+        follow(3, null);
+        assertThat(frames(3)).containsExactly(new FeedFrame.Refer(List.of("one:1")));
+        assertThat(feedProtocol.census().total().followers()).isEqualTo(2);
+    }
+
+    @Test
+    void whoServesTakesThePlaceOfWhoDoesNot() {
+        // given a node with two followers that don't serve
+        publish();
+        follow(1, null);
+        follow(2, null);
+        frames(1);
+
+        // when one comes that does
+        follow(3, "three:1");
+
+        // then it is served, and another one is sent there, but served until it has left
+        assertThat(frames(3)).singleElement().isInstanceOf(FeedFrame.Alive.class);
+        assertThat(frames(1)).containsExactly(new FeedFrame.Refer(List.of("three:1")));
+        now += FeedTiming.ALIVE_MILLIS;
+        publish();
+        assertThat(frames(1)).singleElement().isInstanceOf(FeedFrame.Alive.class);
+        assertThat(feedProtocol.over(now)).isEmpty();
+        now += FeedTiming.LEAVE_MILLIS_MAX;
+        assertThat(feedProtocol.over(now)).containsExactly(1L);
+    }
+
+    @Test
+    void aLeaderSendsItsFollowersToTheOtherMembers() {
+        publish();
+        follow(1, "one:1");
+        frames(1);
+        feedProtocol.limit(now, 0, List.of("b:1", "c:1"));
+        assertThat(frames(1)).containsExactly(new FeedFrame.Refer(List.of("b:1", "c:1")));
+        follow(2, "two:1");
+        assertThat(frames(2)).containsExactly(new FeedFrame.Refer(List.of("b:1", "c:1")));
+    }
+
+    @Test
+    void whoMayNotServeIsNoAddressForOthers() {
+        publish();
+        feedProtocol.received(now, 1, new FeedFrame.Follow(1, "forged:1"), FollowerIdentity.SHARED_TOKEN);
+        follow(2, null);
+        follow(3, null);
+        assertThat(frames(3)).containsExactly(new FeedFrame.Refer(List.of()));
+    }
+
+    @Test
+    void countsWhoHasARevisionAndWhoWasLost() {
+        // given two followers, with 10 and 20 more below them
+        publish();
+        follow(1, null);
+        follow(2, null);
+        frames(1);
+        frames(2);
+        report(1, new FeedFrame.Report(11, 7));
+        report(2, new FeedFrame.Report(21, 5));
+        assertThat(feedProtocol.census().total()).isEqualTo(new FeedFrame.Report(32, 5));
+
+        // when somebody waits for revision 7, and one is lost before it has it
+        SortedMap<Long, FeedFrame.Report> asked = feedProtocol.belowByLink();
+        assertThat(feedProtocol.awaited(7, asked)).isEqualTo(new FeedResponse.Awaited(32, 21, 0));
+        feedProtocol.closed(2);
+
+        // then it is reported as lost
+        assertThat(feedProtocol.awaited(7, asked)).isEqualTo(new FeedResponse.Awaited(32, 0, 21));
+    }
+
+    @Test
+    void aSilentFollowerIsGivenUp() {
+        publish();
+        follow(1, null);
+        follow(2, null);
+        now += FeedTiming.AGE_MILLIS_MAX;
+        report(2, new FeedFrame.Report(1, 0));
+        now += 1;
+        assertThat(feedProtocol.over(now)).containsExactly(1L);
+    }
+
+    @Test
+    void asksTheInstanceThatWasHeardLast() {
+        // given two instances of an application, the first of which hangs
+        ApplicationBuild orders = new ApplicationBuild("orders", "1");
+        publish();
+        follow(1, null);
+        follow(2, null);
+        feedProtocol.received(now, 1, new FeedFrame.Builds(List.of(orders)), FollowerIdentity.SHARED_TOKEN);
+        feedProtocol.received(now, 2, new FeedFrame.Builds(List.of(orders)), FollowerIdentity.SHARED_TOKEN);
+        now += FeedTiming.ALIVE_MILLIS;
+        report(2, new FeedFrame.Report(1, 0));
+
+        // when the application is asked, then the other one gets the question
+        assertThat(feedProtocol.ask(1, 1_000, new FeedRequest.Check(orders, Bytes.EMPTY, null))).isEqualTo(2);
+    }
+
+    @Test
+    void hundredsOfBuildsAreKnownAndPassedOn() {
+        ApplicationBuild own = new ApplicationBuild("shop", "1");
+        publish();
+        follow(1, "one:1");
+
+        feedProtocol.received(now, 1, new FeedFrame.Builds(builds("a", 400)), FollowerIdentity.PEER);
+
+        assertThat(ApplicationBuild.announced(feedProtocol.census().builds(), own)).hasSize(401).contains(own)
+                .doesNotContain(ApplicationBuild.UNKNOWN);
+        assertThat(feedProtocol.ask(1, 1_000, new FeedRequest.Check(new ApplicationBuild("a399", "1"), Bytes.EMPTY, null)))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void buildsBeyondTheLimitAreReportedAsUnknown() {
+        // given as many builds as a node announces
+        ApplicationBuild own = new ApplicationBuild("zoo", "1");
+        publish();
+        follow(1, "one:1");
+        feedProtocol.received(now, 1, new FeedFrame.Builds(builds("a", 1_024)), FollowerIdentity.PEER);
+        assertThat(feedProtocol.census().builds()).hasSize(1_024).doesNotContain(ApplicationBuild.UNKNOWN);
+
+        // when there is one more: on this node, on another follower, or on the same one
+        assertThat(ApplicationBuild.announced(feedProtocol.census().builds(), own)).hasSize(1_024).contains(own,
+                ApplicationBuild.UNKNOWN);
+        follow(2, "two:1");
+        feedProtocol.received(now, 2, new FeedFrame.Builds(builds("b", 1)), FollowerIdentity.PEER);
+        assertThat(feedProtocol.census().builds()).hasSize(1_024).contains(ApplicationBuild.UNKNOWN);
+        feedProtocol.closed(2);
+        feedProtocol.received(now, 1, new FeedFrame.Builds(builds("a", 1_025)), FollowerIdentity.PEER);
+        assertThat(feedProtocol.census().builds()).hasSize(1_024).contains(ApplicationBuild.UNKNOWN);
+    }
+
+    private static List<ApplicationBuild> builds(String prefix, int count) {
+        return IntStream.range(0, count).mapToObj(i -> new ApplicationBuild(prefix + i, "1")).toList();
+    }
+
+    private void publish() {
+        feedProtocol.publish(new FeedStatus(CLUSTER, new ConfigState().published(), now, List.of(), List.of()));
+    }
+
+    private void follow(long link, @Nullable String address) {
+        feedProtocol.received(now, link, new FeedFrame.Follow(link, address), FollowerIdentity.PEER);
+    }
+
+    private void report(long link, FeedFrame.Report below) {
+        feedProtocol.received(now, link, below, FollowerIdentity.PEER);
+    }
+
+    private List<FeedFrame> frames(long link) {
+        List<FeedFrame> frames = new ArrayList<>();
+        for (FeedFrame frame = feedProtocol.next(now, link); frame != null; frame = feedProtocol.next(now, link)) {
+            frames.add(frame);
+        }
+        return frames;
+    }
+}

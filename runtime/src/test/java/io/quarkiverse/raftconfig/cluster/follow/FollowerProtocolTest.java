@@ -1,0 +1,310 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.DeltaEncoder;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+
+/** Which sources a follower accepts, and when it leaves them. */
+class FollowerProtocolTest {
+    private static final ClusterId OURS = new ClusterId(1, 1);
+    private static final ClusterId OTHER = new ClusterId(1, 2);
+    private static final FollowInput NOTHING = new FollowInput.TimePassed();
+
+    private final FeedProtocol feedProtocol = new FeedProtocol(5, null);
+    private FollowerProtocol followerProtocol = started();
+    private final ConfigState source = new ConfigState();
+    private long now = 1_000;
+
+    @Test
+    void dialsAndTakesTheStateOfTheFirstThatAcceptsIt() {
+        // given a follower that has just started
+        assertThat(step(NOTHING).dial()).containsExactly(new FollowEffects.Dial(1, "members:1"));
+
+        // when its source answers
+        assertThat(step(new FollowInput.Connected(1)).send()).extracting(FollowEffects.Send::frame)
+                .allSatisfy(frame -> assertThat(frame).isInstanceOf(FeedFrame.Follow.class));
+        assertThat(step(received(1, alive(OURS, 0))).send())
+                .contains(new FollowEffects.Send(1, new FeedFrame.Resume(OURS, null)));
+        write();
+        step(received(1, wholeState()));
+
+        // then it shows the state
+        assertThat(feedStatus().cluster()).isEqualTo(OURS);
+        assertThat(feedStatus().state().revision()).isEqualTo(1);
+    }
+
+    @Test
+    void dialsEverySecondHoweverLongTheStoreIsDown() {
+        // given a follower that has lost its source
+        follow(OURS);
+        step(new FollowInput.Closed(lastDialled));
+
+        // when nothing listens, then the delay does not grow
+        for (int i = 0; i < 50; i++) {
+            long before = lastDialled;
+            now += FeedTiming.QUICK_REDIAL_MILLIS_MAX;
+            step(NOTHING);
+            assertThat(lastDialled).isGreaterThan(before);
+            step(new FollowInput.Unreachable(lastDialled));
+        }
+    }
+
+    @Test
+    void dialsEveryTwoSecondsHoweverLongTheStoreHasNoMajority() {
+        // given a follower that has lost its source
+        follow(OURS);
+        step(new FollowInput.Closed(lastDialled));
+
+        // when the members that it meets have no majority, then the delay does not grow
+        for (int i = 0; i < 50; i++) {
+            long before = now;
+            assertThat(meet(alive(OURS, 60_000)).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.AGED);
+            assertThat(now - before).isLessThan(2_100);
+        }
+    }
+
+    @Test
+    void leavesASourceThatFollowsIt() {
+        // given a follower
+        follow(OURS);
+        long self = feedStatus().path().get(0);
+
+        // when it turns out that its source gets the state from the follower itself
+        FollowEffects effects = step(received(1, new FeedFrame.Alive(OURS, 1, hash(), 1, 0, List.of(7L, self), List.of())));
+
+        // then it leaves
+        assertThat(effects.close()).containsExactly(new FollowEffects.Close(1, Reason.RING));
+        assertThat(feedStatus().path()).containsExactly(self);
+    }
+
+    @Test
+    void leavesASourceWhoseStateNobodyConfirms() {
+        // given a follower whose source was current at first
+        follow(OURS);
+
+        // when the age of the source's state grows, though it is alive
+        now += 9_000;
+        assertThat(step(received(1, alive(OURS, 9_000))).close()).isEmpty();
+        now += 1_500;
+        assertThat(step(received(1, alive(OURS, 10_500))).close()).containsExactly(new FollowEffects.Close(1, Reason.AGED));
+
+        // then it keeps the state, and looks for another source
+        assertThat(feedStatus().state().revision()).isEqualTo(1);
+        now += 1_000;
+        assertThat(step(NOTHING).dial()).hasSize(1);
+    }
+
+    @Test
+    void takesAStateThatNobodyConfirmsIfItFindsNoOtherAtItsStart() {
+        // given a follower without a state, and a member without a majority
+        write();
+        FeedFrame.Alive aged = alive(OURS, 60_000);
+
+        // when it meets that member, then it first looks for a better one
+        assertThat(meet(aged).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.AGED);
+        long firstMet = now;
+        while (!meet(aged).close().isEmpty()) {
+            assertThat(now - firstMet).isLessThan(FeedTiming.START_MILLIS);
+        }
+        assertThat(now - firstMet).isBetween(FeedTiming.START_MILLIS,
+                FeedTiming.START_MILLIS + FeedTiming.QUICK_REDIAL_MILLIS_MAX + 20);
+
+        // and when it has the state, then it knows its age, and goes on looking
+        assertThat(step(received(lastDialled, wholeState())).close()).extracting(FollowEffects.Close::reason)
+                .containsExactly(Reason.AGED);
+        assertThat(feedStatus().state().revision()).isEqualTo(1);
+        assertThat(now - feedStatus().confirmedAtMillis()).isEqualTo(60_000);
+        assertThat(meet(aged).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.AGED);
+    }
+
+    @Test
+    void takesALaterStateThatNobodyConfirmsButNotThatOfAnotherCluster() {
+        // given a follower that has lost its source, and has missed a change
+        follow(OURS);
+        step(new FollowInput.Closed(1));
+        now += 60_000;
+        write();
+
+        // when it meets members without a majority, then it takes the state of its own cluster
+        assertThat(meet(alive(OTHER, 30_000)).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.AGED);
+        assertThat(meet(alive(OURS, 30_000)).close()).isEmpty();
+        step(received(lastDialled, wholeState()));
+        assertThat(feedStatus().state().revision()).isEqualTo(2);
+    }
+
+    @Test
+    void leavesASourceThatFallsSilentBeforeItHasSentItsState() {
+        // given a follower that waits for the state of a member without a majority
+        follow(OURS);
+        step(new FollowInput.Closed(1));
+        write();
+        assertThat(meet(alive(OURS, 30_000)).close()).isEmpty();
+
+        // when nothing arrives, then it leaves
+        now += FeedTiming.AGE_MILLIS_MAX + 1;
+        assertThat(step(NOTHING).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.AGED);
+    }
+
+    @Test
+    void acceptsAnotherClusterOnlyWhenItsOwnIsSilentAndNeverReturns() {
+        // given a follower that has lost its source
+        follow(OURS);
+        step(new FollowInput.Closed(1));
+
+        // when it meets a source of another cluster, then it refuses as long as its own cluster may be alive
+        assertThat(meet(alive(OTHER, 0)).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.OTHER_CLUSTER);
+        now += FeedTiming.AGE_MILLIS_MAX + 1;
+
+        // and as long as the other one is empty, because a restore may follow
+        FeedFrame.Alive empty = new FeedFrame.Alive(OTHER, 0, 0, 1, 0, List.of(), List.of());
+        assertThat(meet(empty).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.OTHER_CLUSTER);
+        assertThat(meet(alive(OTHER, 0)).close()).isEmpty();
+
+        // and when it has the state of the other cluster, then it never returns
+        step(received(lastDialled, wholeState()));
+        assertThat(feedStatus().cluster()).isEqualTo(OTHER);
+        assertThat(feedStatus().state().repairs()).isEqualTo(1);
+        step(new FollowInput.Closed(lastDialled));
+        now += 10 * FeedTiming.AGE_MILLIS_MAX;
+        assertThat(meet(alive(OURS, 0)).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.FORMER_CLUSTER);
+
+        // not even after a restart with the state that it has kept
+        followerProtocol = started();
+        lastDialled = 0;
+        assertThat(meet(alive(OURS, 0)).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.FORMER_CLUSTER);
+    }
+
+    @Test
+    void leavesAFormerClusterForTheOneThatHasReplacedIt() {
+        // given a follower that has chosen the former one of two clusters
+        follow(OURS);
+
+        // when it meets the other one, which knows that it has replaced the first
+        FeedFrame.Alive other = new FeedFrame.Alive(OTHER, 1, hash(), 1, 0, List.of(), List.of(OURS));
+        now += 3_600_000;
+        step(received(lastDialled, alive(OURS, 0)));
+
+        // then it changes, though its own cluster is alive
+        assertThat(meet(other).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.REPLACED);
+        step(received(lastDialled, wholeState()));
+        assertThat(feedStatus().cluster()).isEqualTo(OTHER);
+    }
+
+    @Test
+    void doesNotDialItselfWhenItsSourceRefersItToOthers() {
+        // given a follower that serves others
+        follow(OURS);
+
+        // when its source refers it to the follower itself
+        step(received(lastDialled, new FeedFrame.Refer(List.of("me:1"))));
+        now += FeedTiming.REDIAL_MILLIS;
+
+        // then it dials an address of its settings
+        assertThat(step(NOTHING).dial()).extracting(FollowEffects.Dial::address).containsExactly("members:1");
+    }
+
+    @Test
+    void asksTheNextSourceWhatTheLastOneHasNotAnswered() {
+        // given a write on its way
+        follow(OURS);
+        ReturnAddress returnAddress = new ReturnAddress(ReturnAddress.OWN, 1);
+        FeedRequest write = new FeedRequest.Write(OURS, Bytes.EMPTY);
+        assertThat(step(new FollowInput.Ask(returnAddress, 60_000, write)).send()).contains(
+                new FollowEffects.Send(1, new FeedFrame.Ask(1, 60_000, write)));
+
+        // when the source is lost, and another one found, then the write is sent again
+        step(new FollowInput.Closed(1));
+        assertThat(meet(alive(OURS, 0)).send()).extracting(FollowEffects.Send::frame)
+                .anySatisfy(frame -> assertThat(frame).isInstanceOf(FeedFrame.Ask.class));
+
+        // and when it is answered, then the caller has to wait until the follower shows it
+        FeedResponse response = new FeedResponse.Written(new ClusterRevision(OURS, 2), Bytes.EMPTY,
+                CombinedCheckResults.NOT_ASKED);
+        assertThat(step(received(lastDialled, new FeedFrame.Answer(1, response))).answers()).isEmpty();
+        write();
+        assertThat(step(received(lastDialled, wholeState())).answers())
+                .containsExactly(new FollowEffects.Answered(returnAddress, response));
+    }
+
+    @Test
+    void aWriteWithoutAnAnswerHasAnUnknownOutcome() {
+        follow(OURS);
+        step(new FollowInput.Ask(new ReturnAddress(ReturnAddress.OWN, 1), 100, new FeedRequest.Write(OURS, Bytes.EMPTY)));
+        step(new FollowInput.Ask(new ReturnAddress(ReturnAddress.OWN, 2), 100, new FeedRequest.Read(null)));
+        now += 100;
+        assertThat(step(NOTHING).answers()).extracting(answered -> ((FeedResponse.Failed) answered.response()).kind())
+                .containsExactly(FeedResponse.FailureCause.OUTCOME_UNKNOWN, FeedResponse.FailureCause.UNAVAILABLE);
+    }
+
+    private long lastDialled;
+
+    /** With the state that {@link #feedProtocol} has. */
+    private FollowerProtocol started() {
+        return new FollowerProtocol(FollowSettings.of(List.of("members:1"), "me:1"), feedProtocol, new SplittableRandom(1));
+    }
+
+    private FollowEffects step(FollowInput input) {
+        FollowEffects effects = followerProtocol.step(now, input);
+        effects.dial().forEach(dial -> lastDialled = dial.link());
+        return effects;
+    }
+
+    /** It dials the next source, which accepts it. */
+    private FollowEffects meet(FeedFrame.Alive alive) {
+        for (long before = lastDialled; lastDialled == before; now += 10) {
+            step(NOTHING);
+        }
+        step(new FollowInput.Connected(lastDialled));
+        return step(received(lastDialled, alive));
+    }
+
+    private void follow(ClusterId cluster) {
+        write();
+        meet(alive(cluster, 0));
+        step(received(lastDialled, wholeState()));
+    }
+
+    private static FollowInput received(long link, FeedFrame frame) {
+        return new FollowInput.Received(link, frame);
+    }
+
+    private FeedFrame.Alive alive(ClusterId cluster, long ageMillis) {
+        return new FeedFrame.Alive(cluster, source.published().revision(), hash(), source.published().lastApplied(), ageMillis,
+                List.of(), List.of());
+    }
+
+    private long hash() {
+        return source.published().propertiesHash();
+    }
+
+    private FeedFrame wholeState() {
+        DeltaEncoder encoder = new DeltaEncoder();
+        encoder.begin(source.published());
+        return new FeedFrame.Part(true, Bytes.wrap(encoder.next(10_000)));
+    }
+
+    private void write() {
+        Transaction change = new Transaction("ann", null, null,
+                List.of(new Transaction.Change("a", "1", Expectation.none())));
+        source.apply(source.published().lastApplied() + 1, CommandCodec.encode(change));
+        source.publish();
+    }
+
+    private FeedStatus feedStatus() {
+        return Objects.requireNonNull(followerProtocol.feedStatus());
+    }
+}
