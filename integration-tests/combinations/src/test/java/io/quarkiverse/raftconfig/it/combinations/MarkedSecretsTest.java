@@ -124,9 +124,7 @@ class MarkedSecretsTest {
 
         // when a plain write follows while a secret is not yet committed
         Transaction.Change encrypted = new Transaction.Change("note", EncryptedValue.WITHHELD, Expectation.none());
-        var secret = installation.leader().node().propose(new Transaction("", null, "key", List.of(encrypted)), 5_000,
-                verdicts -> {
-                });
+        var secret = installation.leader().node().propose(new Transaction("", null, "key", List.of(encrypted)), 5_000);
         Answer plain = installation.send(member, put("note", VALUE));
 
         // then

@@ -31,8 +31,7 @@ class TokensOfOwnersTest {
         // given secrets from before the token and after it, planned ones, and one in clear text from a member without a key
         installation.json(member, put("mail.password", "canary-1"));
         installation.get(member.node().propose(new Transaction("", null, "key",
-                List.of(new Transaction.Change("old.password", "canary-2", Expectation.none()))), 5_000, verdicts -> {
-                }));
+                List.of(new Transaction.Change("old.password", "canary-2", Expectation.none()))), 5_000));
         WiredNode holder = start();
         installation.json(member, put("%prod.mail.pin", "canary-3").query("secret", true).query("until", "1h"));
         installation.json(member, put("later.password", "canary-4").query("at", "1h"));
