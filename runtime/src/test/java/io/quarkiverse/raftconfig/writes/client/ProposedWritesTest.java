@@ -25,6 +25,7 @@ import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.writes.ApprovalWrite;
 import io.quarkiverse.raftconfig.writes.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.RejectedWrite;
@@ -50,10 +51,10 @@ class ProposedWritesTest {
         replica.featureLevel = FeatureLevel.FORMER_CLUSTERS;
         replica.failureOfLevel = RequestFailure.CONFLICT;
 
-        // then nothing is proposed, and the error has the reason and the way out
+        // then nothing is proposed, and the error has the reason and its code
         assertThatThrownBy(() -> propose("x", "1")).hasFieldOrPropertyWithValue("reason", RejectedWrite.Reason.CONFLICT)
                 .hasMessageContaining("feature level of the cluster can't be raised to 5")
-                .hasMessageContaining("approval=none");
+                .extracting(CodedExceptions::reasonOf).hasFieldOrPropertyWithValue("code", "approval-unavailable");
         assertThat(store.list("")).isEmpty();
 
         // when it is updated, then the proposal is made

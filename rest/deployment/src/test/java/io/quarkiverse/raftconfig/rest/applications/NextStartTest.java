@@ -87,7 +87,7 @@ class NextStartTest {
     void aPartNeedsTheOthers(String name, String value, String missing) {
         // when one part is written, then the response names the other
         put(name, value).statusCode(422).body("violations.field", contains(missing))
-                .body("violations[0].message", containsString("in one request"));
+                .body("violations[0].message", containsString("in one write"));
         patch(Map.of(name, value), "dryRun").statusCode(422);
         assertThatThrownBy(() -> store.put(name, value)).isInstanceOf(Refused.class).hasMessageContaining(missing);
 
