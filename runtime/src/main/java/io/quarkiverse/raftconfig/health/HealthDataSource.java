@@ -5,7 +5,7 @@ import java.util.Set;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 
-/** The data for the health checks. Never blocks. */
+/** Gives the health checks the status of the running node. Never blocks. */
 public interface HealthDataSource {
     NodeStatus status();
 

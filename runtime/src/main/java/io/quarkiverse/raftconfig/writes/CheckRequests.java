@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
-/** {@link WriteRule#OTHER_APPLICATIONS}: turns a write into the question that {@code cluster.ask} brings to them. */
+/** {@link WriteRule#OTHER_APPLICATIONS}: turns a write into the request that {@code cluster.ask} brings to them. */
 final class CheckRequests {
     private static final Pattern URL = Pattern.compile(".*\\.(url|uri|endpoint|connection-string)(\\[\\d+])?");
 

@@ -21,7 +21,7 @@ record FollowerWriteRecheck(RetryingNodeClient nodeClient, WriteValidator valida
     /**
      * @param command as the follower has sent it
      * @param isCopy whether the follower has sent it before, maybe to another member, which may still make it
-     * @return the verdicts of the other applications
+     * @return the check results of the other applications
      */
     CompletableFuture<CombinedCheckResults> check(Write write, StampedCommand command, boolean isCopy) {
         return rules.checkBeforeRead(new PendingWrite(write, nodeClient), reader.local(),

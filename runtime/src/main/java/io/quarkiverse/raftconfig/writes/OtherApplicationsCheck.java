@@ -17,7 +17,7 @@ import io.smallrye.mutiny.Uni;
 /** {@link WriteRule#OTHER_APPLICATIONS}: asks the other applications of the cluster whether they can use the new values. */
 record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator validator, RuleStages rules) {
 
-    /** Asks them, and checks the rules that need their verdicts. */
+    /** Asks them, and checks the rules that need their check results. */
     <R> CompletableFuture<R> ask(PendingWrite pending, WriteContext context, Pipeline<R> next) {
         Write write = pending.write;
         if (!write.requires(WriteRule.OTHER_APPLICATIONS)) {
@@ -33,7 +33,7 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
     }
 
     /**
-     * Whether the question about a transaction with compares needs the current state.
+     * Whether the request about a transaction with compares needs the current state.
      * <p>
      * The applications check their next start with the branch that this node expects to run, and skip that check for an undo. A
      * node that lags behind may be wrong about both. That does no harm if the transaction is not an undo, has only one branch,

@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
-/** The rules that depend on how applications use a name: the one on this node, and the others by their verdicts. May block. */
+/** The rules that depend on how applications use a name: the one on this node, and the others by their check results. May block. */
 record UsageRules(WriteValidator validator, Write write, WriteContext context, CombinedCheckResults checkResults) {
     /** {@link WriteRule#KNOWN_NAMES}. */
     void checkKnown() {
@@ -168,7 +168,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
                 .filter(it -> !InternalNames.contain(it.name()) && !needsRestart(it.name())).toList();
     }
 
-    /** Whether no application could try the value. A verdict can't lift a trial that the settings require. */
+    /** Whether no application could try the value. A check result can't lift a trial that the settings require. */
     private boolean needsRestart(String name) {
         ApplicationChecks localChecks = validator.values();
         List<PropertyCheckResult> users = checkResults.propertyResults(name).values().stream().filter(it -> it.usage().isUsed())

@@ -57,7 +57,7 @@ enum WriteRule {
         BEFORE_READ,
         /** Unless the write is a retry. The state is the current one if {@link RuleChecks#needCurrentState} asks for it. */
         AFTER_READ,
-        /** With the verdicts of the other applications. */
+        /** With the check results of the other applications. */
         AFTER_VERDICTS
     }
 

@@ -22,7 +22,7 @@ import io.smallrye.mutiny.Uni;
  * 2  read                  WriteContextReader      makes a linearizable read, if stored values matter
  * 3  a retry?              RetryDetector           ends a retry with its first result
  * 4  check with the state  RuleStages              checks the rules that need stored values
- * 5  ask                   OtherApplicationsCheck  checks the rules that need their verdicts
+ * 5  ask                   OtherApplicationsCheck  checks the rules that need their check results
  * 6  end early             BackupRestorer          ends a restore: sends the backup in parts
  *                          DryRunner               ends a dry run with the outcome that it would have
  *                          ProposalWriter          ends a write that needs an approval: stores its proposal

@@ -17,7 +17,7 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 
-/** Runs the operation of a request, and responds with its result or failure. */
+/** Runs the operation of an HTTP request, and turns its result or failure into the response. */
 final class OperationRunner {
     private final Responses responses;
 

@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ContextArguments;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
-/** The questions about one write: which builds get which of its names, and what their replies mean. Immutable. */
+/** The requests about one write: which builds get which of its names, and what their responses mean. Immutable. */
 final class CheckRound {
     private static final int PROBLEMS_MAX = 20;
     private static final int REASON_LENGTH_MAX = 500;
@@ -49,7 +49,7 @@ final class CheckRound {
      * @param values as {@link CheckRequest#values}
      */
     record Part(CheckRequest checkRequest, Bytes values) {
-        /** An estimate. The values are sent twice, because an earlier version may pass the question on. */
+        /** An estimate. The values are sent twice, because an earlier version may pass the request on. */
         long bytes() {
             return 2L * values.length() + checkRequest.names().mapToLong(String::length).sum();
         }

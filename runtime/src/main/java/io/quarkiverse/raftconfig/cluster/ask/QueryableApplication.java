@@ -16,7 +16,10 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 
-/** The application on this node, as other nodes ask it. {@code runtime.answer.LocalApplication} implements it. */
+/**
+ * What other nodes can ask of the application on this node: to check a write, or to try values.
+ * {@code runtime.answer.LocalApplication} implements it.
+ */
 public interface QueryableApplication {
     /** The answer if no instance of the build could check the values in time. */
     FeedResponse NOT_CHECKED = new FeedResponse.Failed(FeedResponse.FailureCause.UNAVAILABLE,

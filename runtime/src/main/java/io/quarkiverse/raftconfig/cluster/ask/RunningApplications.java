@@ -36,10 +36,11 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
- * The applications that read the properties: on the members, and on all followers. Members announce to each other which builds
- * run on them and below them. So a write asks one instance of each, and nobody if there is only one build.
+ * Knows which builds of applications run on the members and their followers, and asks them to check writes. Members announce to
+ * each other which builds run on them and below them. So a write asks one instance of each build, and none if there is only
+ * one.
  * <p>
- * The package comment shows the path of a question. {@code runtime.answer.LocalApplication} answers it.
+ * The package comment shows the path of a request. {@code runtime.answer.LocalApplication} answers it.
  * <p>
  * An application may be faulty or compromised. So it may delay or reject only a limited number of writes. Writes of its own
  * names, {@code %application.x}, have no limit, and wait longer for it. Thread-safe.
@@ -161,8 +162,8 @@ public final class RunningApplications {
     }
 
     /**
-     * What each node does with a question, whether it is a member or a follower. Its own application answers if it has the
-     * build. Otherwise the question goes down to a follower.
+     * What each node does with a request, whether it is a member or a follower. Its own application answers if it has the
+     * build. Otherwise the request goes down to a follower.
      *
      * @param own null while it starts
      */

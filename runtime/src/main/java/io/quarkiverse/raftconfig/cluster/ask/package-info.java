@@ -4,19 +4,19 @@
  * The other side is {@code runtime.answer.LocalApplication}.
  *
  * <pre>
- * member with the write   Applications.check       one question for each build; CheckRound says what it has
- *        │                Applications.ask         to the member that has announced the build, which may be this one
+ * member with the write   RunningApplications.check    one request for each build; CheckRound decides what it contains
+ *        │                RunningApplications.ask      to the member that has announced the build, which may be this one
  *        ↓
- * each node on the way    Applications.answer      the node's own Application answers if it has the build
- *        │                FeedServer.ask           otherwise a direct follower that has announced it gets a Frame.Ask
+ * each node on the way    RunningApplications.answer   the node's own application answers if it has the build
+ *        │                FeedServer.ask               otherwise a follower that has announced it gets a FeedFrame.Ask
  *        ↓
- * follower                LocalApplication.judge   the Reply.Checked goes back the same way
+ * follower                LocalApplication.evaluate    the FeedResponse.Checked goes back the same way
  *        ↓
- * member with the write   CheckRound.result        the replies become Verdicts
+ * member with the write   CheckRound.result            the responses become CombinedCheckResults
  * </pre>
  *
- * {@code model} has what is asked and answered. {@code writes.Inquiries} turns a write into a question, and
- * {@code writes.UsageRules} has the rules that need the verdicts. Connections are behind {@link MemberMessenger} and
+ * {@code model} has the requests and results. {@code writes.CheckRequests} turns a write into a request, and
+ * {@code writes.UsageRules} has the rules that need the results. Connections are behind {@link MemberMessenger} and
  * {@link ConnectedFollowers}, which {@code cluster.node.feed.FeedServer} implements.
  * A node knows which builds run below it from its {@code cluster.follow.FollowerCensus}.
  */

@@ -51,7 +51,7 @@ final class ApplicationFilter {
     record Passed(FeedFrame frame) implements Result {
     }
 
-    /** The holder gets this answer, and nobody else sees its question. */
+    /** The holder gets this answer, and nobody else sees its request. */
     record Refused(FeedFrame.Answer answer) implements Result {
     }
 

@@ -105,7 +105,7 @@ public final class FeedProtocol {
      *
      * @param link of the connection; at least 1, and never used again
      * @return what is left to the host: a {@link FeedFrame.Ask}, which a member answers and a follower passes to
-     *         {@link FollowerProtocol#step}, or the answer to a question or trial of this node. The host must use only this
+     *         {@link FollowerProtocol#step}, or the answer to a request or trial of this node. The host must use only this
      *         frame
      */
     public @Nullable FeedFrame received(long now, long link, FeedFrame frame, FollowerIdentity identity) {
@@ -206,7 +206,7 @@ public final class FeedProtocol {
         return serving.isEmpty() || followersMax == 0 ? others : serving;
     }
 
-    /** The answer to a question of {@link #received}. Ignored if the follower has left. */
+    /** The answer to a request of {@link #received}. Ignored if the follower has left. */
     public void answer(long now, ReturnAddress returnAddress, FeedResponse response) {
         FollowerFeed feed = feeds.get(returnAddress.link());
         if (feed == null) {
@@ -264,7 +264,7 @@ public final class FeedProtocol {
     }
 
     /**
-     * Sends a question to one of the followers that have this build on them or below them. The host gets the answer as a frame.
+     * Sends a request to one of the followers that have this build on them or below them. The host gets the answer as a frame.
      *
      * @return its connection; {@link ReturnAddress#OWN} if there is none
      */
@@ -288,7 +288,7 @@ public final class FeedProtocol {
      * Asks the followers whether their applications use a revision, unless it has nothing for them. The host gets the answers
      * as frames.
      *
-     * @param question about a revision that this node {@link #has}
+     * @param request about a revision that this node {@link #has}
      * @param among the connections that may be asked
      * @return the connections of those that will answer. For the others, only their reports are known
      */

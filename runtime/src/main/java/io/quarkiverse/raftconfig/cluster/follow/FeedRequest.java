@@ -29,7 +29,7 @@ public sealed interface FeedRequest {
     /**
      * Which revision does a linearizable read need?
      *
-     * @param command what a dry run would write, as in {@link Write}: the question fails if members would reject it. Null for
+     * @param command what a dry run would write, as in {@link Write}: the request fails if members would reject it. Null for
      *        any other read. A member of an earlier version ignores it
      */
     record Read(@Nullable Bytes command) implements FeedRequest {
@@ -38,10 +38,10 @@ public sealed interface FeedRequest {
     /**
      * What does this build say about values, or about its schema? Only asked if it was announced by {@link FeedFrame.Builds},
      * so
-     * earlier versions never get this question.
+     * earlier versions never get this request.
      *
      * @param values as {@link CheckRequest#values}
-     * @param checkRequest null if a node of an earlier version has sent the question or passed it on
+     * @param checkRequest null if a node of an earlier version has sent the request or passed it on
      */
     record Check(ApplicationBuild build, Bytes values, @Nullable CheckRequest checkRequest) implements FeedRequest {
     }

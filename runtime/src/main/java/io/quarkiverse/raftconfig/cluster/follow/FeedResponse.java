@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
 /** The response to a {@link FeedRequest}. */
 public sealed interface FeedResponse {
 
-    /** Where a state must be to show what this reply is about; null if any state will do. */
+    /** Where a state must be to show what this response is about; null if any state will do. */
     default @Nullable ClusterRevision shownAt() {
         return this instanceof Written written ? written.clusterRevision()
                 : this instanceof ReadAt read ? read.clusterRevision() : null;
@@ -32,7 +32,7 @@ public sealed interface FeedResponse {
     }
 
     /**
-     * A state at {@code clusterRevision} or later shows all that was written before the question.
+     * A state at {@code clusterRevision} or later shows all that was written before the request.
      *
      * @param checkResults as in {@link Written}, for a dry run
      */
@@ -57,7 +57,7 @@ public sealed interface FeedResponse {
     }
 
     /**
-     * How many followers use the revision, of those that were connected at the time of the question.
+     * How many followers use the revision, of those that were connected at the time of the request.
      *
      * @param followers all of them
      * @param behind how many of them may lack it, or have a place that does not use its values

@@ -21,7 +21,7 @@ public sealed interface FollowInput {
     record Unreachable(long link) implements FollowInput {
     }
 
-    /** A question of the application of this node, or of one of its followers ({@link FeedProtocol#received}). */
+    /** A request of the application of this node, or of one of its followers ({@link FeedProtocol#received}). */
     record Ask(ReturnAddress returnAddress, long timeoutMillis, FeedRequest request) implements FollowInput {
     }
 }

@@ -120,7 +120,7 @@ final class FollowerFeed {
         }
     }
 
-    /** @param frame an answer, a question, or of a trial */
+    /** @param frame an answer, a request, or of a trial */
     void send(FeedFrame frame) {
         if (!hasEnded) {
             queued.add(frame);

@@ -111,7 +111,7 @@ public final class FollowerProtocol {
         own = build;
     }
 
-    /** Sets the caveats of the application on this node. Announced at the next step. */
+    /** Sets the constraints of the application on this node. Announced at the next step. */
     public void reportConstraints(BuildConstraints buildConstraints) {
         ownConstraints = buildConstraints;
     }

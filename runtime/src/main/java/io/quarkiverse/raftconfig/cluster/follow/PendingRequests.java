@@ -24,7 +24,7 @@ final class PendingRequests {
             @Nullable FeedResponse response) {
     }
 
-    /** Accepts a question. It is sent by {@link #toSend}. */
+    /** Accepts a request. It is sent by {@link #toSend}. */
     void add(long now, FollowInput.Ask ask) {
         if (open.size() >= OPEN_MAX) {
             answered.add(new FollowEffects.Answered(ask.returnAddress(),
@@ -36,7 +36,7 @@ final class PendingRequests {
     }
 
     /**
-     * The questions for a source.
+     * The requests for a source.
      *
      * @param isNewSource whether it has got none yet
      */
@@ -61,7 +61,7 @@ final class PendingRequests {
     }
 
     /**
-     * The questions that have an answer now. The application of this node gets it when {@code status} shows what it is about;
+     * The requests that have an answer now. The application of this node gets it when {@code status} shows what it is about;
      * a follower waits itself.
      */
     List<FollowEffects.Answered> answers(long now, @Nullable FeedStatus status) {

@@ -28,7 +28,8 @@ import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.NextStartRule;
 
 /**
- * The checks of one {@link CheckRequest} by the application on this node. They use the same code as its own writes. May block.
+ * Runs the checks of one {@link CheckRequest} for the application on this node, with the same code as for its own writes. May
+ * block.
  *
  * @param profiles that are active; the first one wins
  * @param hasName whether {@code quarkus.raft-config.application} is set

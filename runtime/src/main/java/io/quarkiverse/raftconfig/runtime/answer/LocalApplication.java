@@ -41,7 +41,7 @@ import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
  * wait for the member's revision → types → usage of each name → linearizable read → next start
  * </pre>
  *
- * Shortly before the timeout, it answers with the steps that are done, and the verdict is incomplete.
+ * Shortly before the timeout, it answers with the steps that are done, and the check result is incomplete.
  */
 public final class LocalApplication implements QueryableApplication {
     /** A validator may hang. While this many checks are overdue, new ones fail at once. */

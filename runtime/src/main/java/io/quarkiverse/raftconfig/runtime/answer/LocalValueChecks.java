@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 
 /**
- * Which values the application on this node can use: by its declarations, its reads and its next start.
+ * Checks whether the application on this node can use a value: by its declarations, its reads and its next start.
  *
  * @param isProfileOfAnother for a profile that is not active here, whether it stands for another application
  */

@@ -8,8 +8,8 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
- * Only one name of a setting may be stored. With two, a rule of Quarkus would choose one, and writes of the other would do
- * nothing.
+ * Checks that a setting with several names is stored under only one. With two, Quarkus would choose one, and writes of the
+ * other would have no effect.
  *
  * @param names all of the setting, with the profile of {@code written}
  */

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.schema;
 
-/** What is special about a {@link PropertyDeclaration}. */
+/** A flag that marks a special case of a {@link PropertyDeclaration}. */
 public enum DeclarationTrait {
     /** The name of a {@code @ConfigProperty}, not an element of it. */
     INJECTED,

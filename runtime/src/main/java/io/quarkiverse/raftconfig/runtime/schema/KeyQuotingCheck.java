@@ -9,7 +9,7 @@ import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /**
- * The key of a map, such as the name of a data source, is written with quotes in all its settings, or in none. SmallRye Config
+ * Checks that the key of a map, such as the name of a data source, is quoted in all its settings or in none. SmallRye Config
  * builds the element from one of the two forms, and ignores the settings in the other.
  */
 record KeyQuotingCheck(String setting, AffectedNames affected, HypotheticalConfig config) implements StartupCheck {

@@ -20,9 +20,9 @@ import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigValidator;
 
 /**
- * Finds out whether the application on this node could still start after a write. For that it repeats the parts of the start
- * that read the written names, with the libraries that do them, the stored values and all other sources. What the application
- * sees now does not count: it may try other values, or have been started without some. Thread-safe.
+ * Finds out whether the application on this node could still start after a write. It repeats the parts of the start that read
+ * the written names, with the real libraries, the stored values and all other sources. The values that the application uses now
+ * don't count: it may be in a trial, or have been started without some of them. Thread-safe.
  */
 public final class NextStartSimulator {
 

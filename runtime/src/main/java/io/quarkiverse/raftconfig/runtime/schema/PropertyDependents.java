@@ -22,8 +22,9 @@ import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 
 /**
- * What depends on a stored name: other properties, through expressions, fallbacks and relocations, and steps of
- * extensions. This is recorded, see {@link PropertyReferences}. Only {@link #refresh} may block. Thread-safe.
+ * Finds what depends on a stored property: other properties, through expressions, fallbacks and relocations, and startup steps
+ * of extensions. A write must keep these valid too. The dependencies are recorded, see {@link PropertyReferences}. Only
+ * {@link #refresh} may block. Thread-safe.
  */
 public final class PropertyDependents {
 

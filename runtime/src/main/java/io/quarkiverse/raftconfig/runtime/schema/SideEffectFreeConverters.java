@@ -11,8 +11,8 @@ import io.smallrye.common.net.Inet;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
 /**
- * Checks values of types whose own converter queries a name server, or loads and initializes a class: whoever writes a property
- * must not be able to cause that. The results only stand for the real ones.
+ * Replaces the converters that query a name server, or load and initialize a class, while a value is checked: a user who writes
+ * a property must not be able to cause that. The converted values are only stand-ins for the real ones.
  */
 public final class SideEffectFreeConverters {
     private static final Pattern HOST = Pattern.compile("(?=.{1,253}$)[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?");

@@ -16,8 +16,8 @@ import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 
 /**
- * A reader's position in the history of the state. Events are not queued. The reader is notified when there may be new ones,
- * and then reads them from the current state.
+ * The position of one watch in the history of the state. Events are not queued. The watcher is notified when there may be new
+ * ones, and then reads them from the current state.
  *
  * <pre>
  *              oldest kept            newest

@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names that a list or a watch shows.
+ * The property names that a list or a watch shows, by its prefix and the rights of its caller.
  *
  * @param filter for the names with the prefix; null if the caller may read them all
  */

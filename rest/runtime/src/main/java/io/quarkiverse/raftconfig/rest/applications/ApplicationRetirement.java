@@ -32,7 +32,7 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 
-/** Removes all that the store has of an application, in one revision. */
+/** Handles the request that retires an application: it removes everything that the store has of it, in one revision. */
 public record ApplicationRetirement(Node node, ConfigClient client, WriteResponses writeResponses, TokenSettings settings) {
 
     private static final String NOTE = "The history keeps the removed values, secrets too, until it drops their revisions. So do "

@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
-/** Shows the {@link DeployedValues} of the application on this node. */
+/** Builds the JSON for the {@link DeployedValues} of the application on this node. */
 public final class DeployedValueViews {
 
     private final DeployedValues deployed;

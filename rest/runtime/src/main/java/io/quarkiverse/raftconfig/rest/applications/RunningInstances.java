@@ -16,7 +16,8 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.smallrye.mutiny.Uni;
 
 /**
- * The running instances. Only the members are asked, to which followers have reported.
+ * The running instances of all applications, collected from the members. Followers need not be asked, because they report to
+ * the members.
  *
  * @param missingMembers those that have not answered. Their instances and followers are not counted
  */

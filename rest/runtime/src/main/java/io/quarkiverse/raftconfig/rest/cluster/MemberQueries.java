@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.smallrye.mutiny.Uni;
 
-/** Gets what only one member knows, through any node. */
+/** Forwards a request to the one member that can answer it, so that clients can send it to any node. */
 public final class MemberQueries {
     private MemberQueries() {
     }

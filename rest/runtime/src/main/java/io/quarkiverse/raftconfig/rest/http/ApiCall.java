@@ -22,8 +22,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * One request, for the operation that handles it. Parameters that the operation does not read are rejected, because a mistyped
- * {@code dryRun} must not write.
+ * One HTTP request, as its operation sees it: parameters, headers and body. Parameters that the operation does not read
+ * are rejected, because a mistyped {@code dryRun} must not write.
  */
 public final class ApiCall {
     private static final Pattern LIMIT = Pattern.compile("[1-9][0-9]{0,2}|1000");

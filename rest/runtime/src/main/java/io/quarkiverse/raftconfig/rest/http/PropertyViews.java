@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.writes.ImportDrift;
 
-/** The JSON of properties and revisions. */
+/** Builds the JSON of properties and revisions. */
 public final class PropertyViews {
     /** A page ends at about this size, even if it has fewer entries than its limit. */
     public static final long PAGE_BYTES = 4 << 20;

@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
-/** Collects the violations in one request, so that the client gets them together. */
+/** Validates the parts of one request, and collects the violations so that the client gets them together. */
 public final class RequestChecks {
     private static final int VIOLATIONS_MAX = 20;
     private static final Pattern REVISION = Pattern.compile("[0-9]{1,18}");

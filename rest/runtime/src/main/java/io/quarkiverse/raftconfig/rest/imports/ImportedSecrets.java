@@ -22,7 +22,8 @@ import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 
 /**
- * The secrets of an imported file. What files have in place of a secret must not overwrite the stored one.
+ * Recognizes the secrets of an imported file. An export has a placeholder for each secret, and that must not overwrite the
+ * stored value.
  *
  * @param now the properties of the store
  * @param file its values, by stored name

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.OwnProperties;
 
-/** Shows the shared values that an own property hides from its application. */
+/** Adds to a response the shared value that an application's own property overrides. */
 record OverriddenSharedValues(Node node, NameRules names) {
     private static final int SHOWN_MAX = 20;
     /** The member does not know which names another application declares as maps. */

@@ -43,7 +43,7 @@ import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
-/** Shows the changes that wait for approval. Lets a second person approve them, and everybody concerned end them. */
+/** Lists the changes that wait for approval, and handles the requests that approve, reject or withdraw them. */
 public final class ProposalOperations {
     /** How many ended proposals are shown. */
     private static final int ENDED_MAX = 20;

@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 
-/** Rolls back to an older revision, by making a new one. */
+/** Handles the request for a rollback, which restores the values of an older revision as a new revision. */
 public final class RollbackOperations {
     private final WriteResponses writeResponses;
     private final ConfigClient client;

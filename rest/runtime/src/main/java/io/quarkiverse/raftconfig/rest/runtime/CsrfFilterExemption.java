@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.rest.RequestFilter;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Keeps the filter of {@code quarkus-rest-csrf} away from requests to this API: programs have no token of a form, and
+ * Exempts requests to this API from the filter of {@code quarkus-rest-csrf}: programs have no CSRF token, and
  * {@link RequestFilter} already rejects changes from pages of other sites.
  */
 @Interceptor

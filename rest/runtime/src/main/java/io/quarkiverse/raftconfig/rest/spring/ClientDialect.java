@@ -9,7 +9,8 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName.Kind;
 import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
 
 /**
- * How a client writes the key of a map, and text with dollars that it would take for an expression or an escape otherwise:
+ * The syntax that a client expects for the keys of maps, and for dollars that it would otherwise take for an expression or an
+ * escape:
  *
  * <pre>
  * stored     fees."a.b" = \$5

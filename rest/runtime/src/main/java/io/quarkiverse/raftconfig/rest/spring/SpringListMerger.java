@@ -18,9 +18,9 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
 
 /**
- * Spring takes a list from the strongest source that has a part of it, and fails if an index is missing there. So each source
- * gets its lists whole, and numbered from 0. As in an imported file, a list with its first element is whole, and other elements
- * replace only themselves:
+ * Completes the lists of each property source for Spring. Spring takes a list from the strongest source that has a part of it,
+ * and fails if an index is missing there. So each source gets its lists whole, and numbered from 0. As in an imported file, a
+ * list with its first element is whole, and other elements replace only themselves:
  *
  * <pre>
  * stored   hosts[0]=a  hosts[2]=c  hosts[3]=d     %prod.hosts[2]=x

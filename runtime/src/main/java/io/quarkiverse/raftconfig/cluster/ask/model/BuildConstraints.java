@@ -13,8 +13,9 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
- * What a write must know about all instances of a build. The one instance that is asked can't answer for the others, so each
- * announces this.
+ * Two facts about the instances of a build that restrict a write: which properties some instance holds, and which encryption
+ * keys all instances have. A write asks only one instance of each build, and these facts can differ between instances. So every
+ * instance announces them in advance.
  *
  * @param held by name, a place that holds it on some instance, because it has run there after the start. A name also stands for
  *        its elements. The first {@link #HELD_MAX}

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The running instances of one build, in a part of the tree.
+ * Counts the running instances of one build in a part of the follower tree, with their problems.
  *
  * @param outdated those that need a restart
  * @param outdatedNodes the names of the first {@link #LISTED_MAX} of these

@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.cluster.ask.model;
 
 import java.util.Locale;
 
-/** When the application has a new value. The earliest comes first. */
+/** When a new value takes effect in an application. The earliest comes first. */
 public enum ChangeEffect {
     /** At once, in at least one place. */
     LIVE,

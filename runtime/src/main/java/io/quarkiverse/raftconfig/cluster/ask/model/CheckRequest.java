@@ -17,7 +17,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
 /**
- * What a member wants to know from an application. It has no value of a secret.
+ * A member's request that an application checks a write, or describes how it uses properties. It never contains the value of a
+ * secret.
  *
  * @param revision of the member's state, which the application waits for
  * @param changes that the write would make, with those of plans
@@ -65,7 +66,7 @@ public record CheckRequest(Topic topic, long revision, List<Change> changes, Lis
         return of(Topic.USAGE, revision, names.distinct().map(name -> new Change(name, null, Expectation.none())).toList());
     }
 
-    /** The question of an earlier version, which has only {@link #values}. */
+    /** The request of an earlier version, which has only {@link #values}. */
     public static CheckRequest ofValues(Bytes values) {
         Transaction sets = (Transaction) CommandCodec.decode(values.toArray());
         return new CheckRequest(Topic.TYPES, 0, sets.changes(), sets.otherwise(), Collections.emptySortedSet(), false, 0);
@@ -96,6 +97,6 @@ public record CheckRequest(Topic topic, long revision, List<Change> changes, Lis
     /** Without values. */
     @Override
     public String toString() {
-        return "Inquiry[" + topic + "]";
+        return "CheckRequest[" + topic + "]";
     }
 }

@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What one build of an application says about the names of a write that it accepts.
+ * The response of one build to a {@link CheckRequest} whose values it accepts: how it uses each property.
  *
  * @param isComplete whether it has made all checks that were asked for
  * @param propertyResults by stored name

@@ -17,7 +17,8 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /**
- * What the other applications have said about a write.
+ * The combined result of asking all other applications about a write: which reject it, which did not answer, and the
+ * {@link CheckResult} of each build that accepts it.
  *
  * @param violations why they reject it; each names its application. They are not sent to a follower, whose write fails instead
  * @param unchecked the applications that have no running instance, could not be asked, or did not answer in time

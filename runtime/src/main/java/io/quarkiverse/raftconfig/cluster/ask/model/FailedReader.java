@@ -2,7 +2,10 @@ package io.quarkiverse.raftconfig.cluster.ask.model;
 
 import java.util.Comparator;
 
-/** A bean, setting or live value that can't use the present values. */
+/**
+ * A bean, setting or live value that can't use the current values, and the reason. Instances report these for the list of
+ * applications.
+ */
 public record FailedReader(String place, String reason) implements Comparable<FailedReader> {
     private static final Comparator<FailedReader> ORDER = Comparator.comparing(FailedReader::place)
             .thenComparing(FailedReader::reason);

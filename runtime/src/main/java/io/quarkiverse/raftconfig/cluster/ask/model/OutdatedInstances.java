@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The instances in a part of the tree that use an older value of a property until they restart.
+ * Counts the instances in a part of the follower tree that keep an older value of a property until they restart.
  *
  * @param byName how many do so for each property; the first {@link #NAMES_MAX}
  */

@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one application says about one name.
+ * The part of a {@link CheckResult} about one property: how the application uses it.
  *
  * @param needsRestart whether a trial would show nothing
  * @param whyUnknown null unless the name is protected there, or missing in a mapping. Only an application with a name sets it
  * @param whyUnused the message for {@code unused=reject}; null if the application may use the name
- * @param isEffective whether it uses the stored value now; false in the verdict on a write
- * @param rejectedBy the places that can't use the stored value; empty in the verdict on a write
+ * @param isEffective whether it uses the stored value now; false in the result for a write
+ * @param rejectedBy the places that can't use the stored value; empty in the result for a write
  */
 public record PropertyCheckResult(PropertyUsage usage, boolean needsRestart, @Nullable String whyUnknown,
         @Nullable String whyUnused,

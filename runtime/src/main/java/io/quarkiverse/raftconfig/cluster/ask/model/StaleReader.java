@@ -3,7 +3,8 @@ package io.quarkiverse.raftconfig.cluster.ask.model;
 import java.util.List;
 
 /**
- * A bean, setting or live value of a follower that does not use the values of a write.
+ * A bean, setting or live value of a follower that still uses older values after a write. A write that waits for its followers
+ * reports these.
  *
  * @param names of the stored properties whose values it does not use
  */

@@ -7,9 +7,9 @@ import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 
 /**
- * The sessions of this client; see {@link SessionCommand}. Each write in progress has its own. The session that was returned
- * last is
- * reused first, so that the state can forget idle ones. Thread-safe.
+ * The pool of sessions with which this node makes each write apply only once; see {@link SessionCommand}. Each write in
+ * progress has its own. The session that was returned last is reused first, so that the state can forget idle ones.
+ * Thread-safe.
  */
 final class ClientSessions {
     private final SecureRandom random = new SecureRandom();

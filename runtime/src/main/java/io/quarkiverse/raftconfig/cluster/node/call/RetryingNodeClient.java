@@ -38,7 +38,7 @@ import io.quarkiverse.raftconfig.reason.ContextArguments;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
- * Reads and proposes through the node of this process, and repeats what can be repeated. Stages complete on any thread,
+ * Sends reads and writes through the node of this process, and retries them where that is safe. Stages complete on any thread,
  * and fail with the exceptions of the Java API.
  */
 public final class RetryingNodeClient {

@@ -27,7 +27,7 @@ final class AwaitedRevision {
     /**
      * Waits for the followers that are connected now.
      *
-     * @param id of the question; unique on each link
+     * @param id of the request; unique on each link
      */
     AwaitedRevision(FeedProtocol feedProtocol, long id, long revision, long now, long timeoutMillis,
             CompletableFuture<FeedResponse.Awaited> result) {
@@ -49,7 +49,7 @@ final class AwaitedRevision {
     }
 
     /**
-     * Ignores the answer to another question.
+     * Ignores the answer to another request.
      *
      * @param mayServe whether the follower can have others below it. If not, it counts as one
      */

@@ -19,7 +19,10 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 
-/** What the application of a follower asks the members. Lives on the loop; questions can come from any thread. */
+/**
+ * Sends the requests of a follower's application to the members, and completes their stages. Lives on the loop; requests can
+ * come from any thread.
+ */
 final class FeedRequestSender {
     private final NodeEventLoop loop;
     private final Consumer<FollowInput> inputs;
@@ -35,7 +38,7 @@ final class FeedRequestSender {
         this.inputs = inputs;
     }
 
-    /** From now on, questions are sent to the members. */
+    /** From now on, requests are sent to the members. */
     void begin() {
         obstacle = null;
     }
@@ -80,13 +83,13 @@ final class FeedRequestSender {
         return type.cast(response);
     }
 
-    /** Returns whether this was the answer to a question of this application. */
+    /** Returns whether this was the answer to a request of this application. */
     boolean answered(FollowEffects.Answered answer) {
         CompletableFuture<FeedResponse> asked = open.remove(answer.returnAddress());
         return asked != null && asked.complete(answer.response());
     }
 
-    /** All open questions fail, and all that come later. */
+    /** All open requests fail, and all that come later. */
     void stop(String reason) {
         obstacle = reason;
         List.copyOf(open.values())

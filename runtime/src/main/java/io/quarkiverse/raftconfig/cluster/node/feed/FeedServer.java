@@ -55,7 +55,7 @@ final class FeedServer implements ConnectedFollowers {
     private final Map<Long, FeedLink> links = new ConcurrentSkipListMap<>();
     private final ReschedulableTimer tick;
     private final List<AwaitedRevision> waits = new ArrayList<>();
-    /** Questions to followers, by link and id. */
+    /** Requests to followers, by link and id. */
     private final Map<ReturnAddress, Asked> asked = new HashMap<>();
     /** What to do with an answer during a trial, by link. */
     private final Map<Long, Consumer<FeedFrame.Tried>> tried = new HashMap<>();
@@ -74,7 +74,7 @@ final class FeedServer implements ConnectedFollowers {
     }
 
     /**
-     * @param questions gets what the followers ask, and the link of the one that asks
+     * @param requests gets what the followers ask, and the link of the one that asks
      */
     FeedServer(NodeEventLoop loop, FeedProtocol feedProtocol, BiConsumer<FeedLink, FollowInput.Ask> questions) {
         this.loop = loop;
@@ -144,7 +144,7 @@ final class FeedServer implements ConnectedFollowers {
         serve(number, link);
     }
 
-    /** Sends the answer to a question of a follower, unless that has left. */
+    /** Sends the answer to a request of a follower, unless that has left. */
     void answer(ReturnAddress returnAddress, FeedResponse response) {
         FeedLink link = links.get(returnAddress.link());
         if (link != null) {
@@ -277,7 +277,7 @@ final class FeedServer implements ConnectedFollowers {
         serve(returnAddress.link(), link);
     }
 
-    /** Ignored if the question has an answer, or was for another follower. */
+    /** Ignored if the request has an answer, or was for another follower. */
     private void answered(ReturnAddress returnAddress, FeedResponse response) {
         Asked pending = asked.remove(returnAddress);
         if (pending != null) {

@@ -8,7 +8,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.properties.state.Command;
 
-/** Decides what followers may write. */
+/** Decides on a member whether a write of a follower is allowed. */
 public interface FollowerWritePolicy {
     enum Purpose {
         WRITE,

@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
-/** Carries out what {@link FollowerProtocol} decides about its sources. Lives on the loop. */
+/** Opens, uses and closes a follower's connections to its sources, as {@link FollowerProtocol} decides. Lives on the loop. */
 final class SourceConnections {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".node.feed.Sources");
 
@@ -47,7 +47,7 @@ final class SourceConnections {
     /** Whether the store has rejected the token, and has not accepted it since. A connection alone shows nothing. */
     private volatile boolean isWithdrawn;
 
-    /** @param questions gets what sources ask or let this node try, and the link of the one that does */
+    /** @param requests gets what sources ask or let this node try, and the link of the one that does */
     SourceConnections(NodeEventLoop loop, FeedTransport transport, Consumer<FollowInput> inputs,
             BiConsumer<FeedLink, FeedFrame> questions) {
         this.questions = questions;

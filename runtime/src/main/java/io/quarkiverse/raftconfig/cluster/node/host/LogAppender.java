@@ -33,8 +33,8 @@ import io.quarkiverse.raftconfig.raft.Payload;
 import io.quarkiverse.raftconfig.raft.Position;
 
 /**
- * Puts commands into the log of this node, if it leads, and reports what became of each. All that are proposed in one turn of
- * the loop go to the core together.
+ * Appends commands to the log of this node, if it leads, and reports the outcome of each. All commands that are proposed in one
+ * turn of the loop go to the core together.
  *
  * <pre>
  * proposed ── appended at index i, term t ── applied at i: of term t   → completes

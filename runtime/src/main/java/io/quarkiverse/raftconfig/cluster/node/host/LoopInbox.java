@@ -6,9 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 
-/**
- * Brings calls from any thread to the loop. All that have arrived run in one turn, so that their requests can be sent together.
- */
+/** Queues tasks from any thread for the loop. All queued tasks run in one turn, so that their requests can be sent together. */
 public final class LoopInbox {
     private final NodeEventLoop loop;
     private final Runnable afterwards;

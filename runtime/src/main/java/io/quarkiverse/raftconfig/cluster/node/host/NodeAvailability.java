@@ -14,8 +14,8 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
- * Whether this node participates, and why not. This is where it is decided what happens when the disk fails. A node that stops
- * or is degraded never participates again: it can't keep its promises. A suspended node still stores entries and votes, but
+ * Tracks whether this node participates in the cluster, and decides what happens when its disk fails. A node that stops or is
+ * degraded never participates again, because it can't keep its promises. A suspended node still stores entries and votes, but
  * rejects writes and linearizable reads, because its state is not the committed one. Lives on the loop.
  */
 public final class NodeAvailability {

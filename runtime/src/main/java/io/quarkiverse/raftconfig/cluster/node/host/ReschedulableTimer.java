@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 
 /**
- * Runs a task at a time that is changed often, and mostly to later. This costs nothing: the timer stays scheduled, and is
+ * A timer for a deadline that moves often, and mostly to a later time. Moving it is cheap: the timer stays scheduled, and is
  * scheduled again if it fires too early. Lives on the loop.
  */
 public final class ReschedulableTimer {

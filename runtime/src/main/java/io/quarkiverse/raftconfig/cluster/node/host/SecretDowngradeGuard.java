@@ -15,8 +15,8 @@ import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /**
- * Keeps a leader from replacing an encrypted value with clear text. The member that has encoded a write may not have known yet
- * that the value is secret.
+ * Rejects, on the leader, a write that would replace an encrypted value with clear text. The member that encoded the write may
+ * not yet have known that the property is secret.
  */
 final class SecretDowngradeGuard {
 

@@ -15,15 +15,15 @@ import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 
 /**
- * Linearizable reads (§8, thesis §6.4). The leader returns the index up to which the state must be applied; when this node has
- * applied it, it answers from its own state. One question is asked at a time. Reads that arrive meanwhile share the next one,
- * because an answer is valid only for reads that began before the question. Lives on the loop.
+ * Serves linearizable reads (§8, thesis §6.4). The leader returns the index up to which the state must be applied; when this
+ * node has applied it, it answers from its own state. One request to the leader is in progress at a time. Reads that arrive
+ * meanwhile share the next one, because its response is valid only for reads that began before it was sent. Lives on the loop.
  */
 public final class LinearizableReads extends NodePart {
     private final LeaderCalls calls;
     private final LeaderCalls.Question<Long> readIndex;
     private final OpenRequests open;
-    /** For the next question, with their deadlines. */
+    /** For the next request, with their deadlines. */
     private Map<CompletableFuture<Void>, Long> gathered = new LinkedHashMap<>();
     private boolean asking;
 
@@ -55,7 +55,7 @@ public final class LinearizableReads extends NodePart {
         return asking || !gathered.isEmpty() || waits.open() > 0 ? 0 : open.size();
     }
 
-    /** Asks for all reads that have gathered, unless a question is in progress: then they go with the next. */
+    /** Asks for all reads that have gathered, unless a request is in progress: then they go with the next. */
     void ask() {
         gathered.keySet().removeIf(CompletableFuture::isDone);
         if (asking || gathered.isEmpty() || !host.knowsLeader()) {

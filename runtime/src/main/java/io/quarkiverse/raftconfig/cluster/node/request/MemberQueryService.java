@@ -29,8 +29,8 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /**
- * Questions that each member answers for itself, whether it leads or not: whether it shows a revision, what its application
- * knows, and what only its followers know. Lives on the loop.
+ * Sends and answers the queries that each member answers for itself, leader or not: whether it has applied a revision, what its
+ * application uses, and what its followers report. Lives on the loop.
  */
 public final class MemberQueryService extends NodePart {
     /** For each place, so that an answer fits into a frame. */
