@@ -113,7 +113,7 @@ public final class RaftConfigProcessor {
 
     @BuildStep
     @Record(ExecutionTime.RUNTIME_INIT)
-    @Produce(NodeCompleteBuildItem.class)
+    @Produce(NodeConfiguredBuildItem.class)
     @Produce(ServiceStartBuildItem.class) // Observers of the start need the node.
     @Consume(LoggingSetupBuildItem.class) // Replicated log levels come after those that Quarkus sets.
     ShutdownListenerBuildItem configurationIsComplete(RaftConfigRecorder recorder, ValidationPhaseBuildItem beans,

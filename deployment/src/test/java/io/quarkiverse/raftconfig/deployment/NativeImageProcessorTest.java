@@ -35,7 +35,7 @@ import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
+import io.quarkiverse.raftconfig.runtime.schema.SchemaTextFormat;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.quarkus.builder.BuildContext;
 import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
@@ -124,7 +124,7 @@ class NativeImageProcessorTest {
 
     @Test
     void theSchemaIsRegistered() throws IOException {
-        assertThat(registered()).contains(SchemaText.RESOURCE);
+        assertThat(registered()).contains(SchemaTextFormat.RESOURCE);
     }
 
     private static List<String> names(Class<?>... classes) {

@@ -43,8 +43,8 @@ public class ConfigEvents {
         if (node == null) {
             return;
         }
-        ApplicationPhase application = node.application();
-        SourcePhase sourcePhase = application.sourcePhase();
+        ApplicationReadyPhase application = node.application();
+        SourceReadyPhase sourcePhase = application.sourcePhase();
         // Fields may have missed what was applied after this state.
         StateWithTrial first = sourcePhase.attempt().first();
         ExecutorService workers = Arc.container().getExecutorService();
@@ -71,7 +71,7 @@ public class ConfigEvents {
             }
         };
         Consumer<StateWithTrial> afterParts = state -> {
-            var unused = application.parts().update(state)
+            var unused = application.components().update(state)
                     .whenComplete((nothing, failure) -> changes.forEach(it -> it.update(state)));
         };
         sourcePhase.afterEachChange(afterParts);

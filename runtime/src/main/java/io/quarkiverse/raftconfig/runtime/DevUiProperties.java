@@ -146,7 +146,7 @@ public class DevUiProperties {
         Stream<String> overridden = winner.source() == null || winner.is(stored.name()) ? Stream.empty()
                 : Stream.of(
                         "The stored value is overridden by " + (winner.isReplicated() ? winner.name() : winner.source()) + ".");
-        Stream<String> rejected = embedded.application().parts().rejections().stream()
+        Stream<String> rejected = embedded.application().components().rejections().stream()
                 .flatMap(it -> Stream.ofNullable(it.among(List.of(stored.name())))).map(RejectedValues::description)
                 .map(it -> "Rejected by " + it + ".");
         Stream<String> typo = Stream.ofNullable(usage.didYouMean()).map(it -> "Did you mean " + it + "?");

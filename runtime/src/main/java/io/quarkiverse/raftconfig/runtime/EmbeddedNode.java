@@ -112,25 +112,25 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
 
     /** Null before that phase. */
     @Nullable
-    SourcePhase sourcePhase() {
-        if (phase instanceof SourcePhase sourcePhase) {
+    SourceReadyPhase sourcePhase() {
+        if (phase instanceof SourceReadyPhase sourcePhase) {
             return sourcePhase;
         }
-        ConfigPhase configPhase = configPhase();
+        ConfigReadyPhase configPhase = configPhase();
         return configPhase == null ? null : configPhase.sourcePhase();
     }
 
     /** Null before that phase. */
     @Nullable
-    ConfigPhase configPhase() {
+    ConfigReadyPhase configPhase() {
         StartPhase now = phase;
-        return now instanceof ApplicationPhase running ? running.configPhase()
-                : now instanceof ConfigPhase configPhase ? configPhase : null;
+        return now instanceof ApplicationReadyPhase running ? running.configPhase()
+                : now instanceof ConfigReadyPhase configPhase ? configPhase : null;
     }
 
     /** @throws IllegalStateException before that phase */
-    ApplicationPhase application() {
-        if (phase instanceof ApplicationPhase running) {
+    ApplicationReadyPhase application() {
+        if (phase instanceof ApplicationReadyPhase running) {
             return running;
         }
         throw new IllegalStateException("the configuration of the application is not complete yet");

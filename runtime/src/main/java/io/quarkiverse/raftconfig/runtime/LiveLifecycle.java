@@ -13,19 +13,21 @@ import jakarta.interceptor.Interceptor;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
-import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
+import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 
-/** Starts and stops {@link LiveUpdates}. Only an application with {@code @ConfigScoped} or the setting {@code live} has it. */
+/**
+ * Starts and stops {@link ReloadScheduler}. Only an application with {@code @ConfigScoped} or the setting {@code live} has it.
+ */
 @Singleton
 public class LiveLifecycle {
-    private final LiveUpdates updates;
+    private final ReloadScheduler updates;
 
-    LiveLifecycle(LiveUpdates updates) {
+    LiveLifecycle(ReloadScheduler updates) {
         this.updates = updates;
     }
 
@@ -37,9 +39,9 @@ public class LiveLifecycle {
     /** After the scheduler has started. */
     void begin(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) StartupEvent event, RaftConfigBuildTimeConfig config) {
         RaftConfigHolder.ifRunning(node -> {
-            ApplicationPhase application = node.application();
+            ApplicationReadyPhase application = node.application();
             updates.begin(application.forBeans(), config.makesLive(Live.MAPPINGS));
-            application.parts().add(updates);
+            application.components().add(updates);
         });
     }
 

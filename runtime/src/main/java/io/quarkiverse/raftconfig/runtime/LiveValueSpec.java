@@ -30,7 +30,7 @@ record LiveValueSpec(String name, String type, boolean mapping, String defaultVa
      *
      * @throws RuntimeException if there was no valid value before, and there is none now
      */
-    LiveValue<?> in(ConfigPhase application) {
+    LiveValue<?> in(ConfigReadyPhase application) {
         LiveValues values = application.liveValues();
         return with(application.classes(), values::mapping, type -> values.property(name, type, defaultOrNull()));
     }

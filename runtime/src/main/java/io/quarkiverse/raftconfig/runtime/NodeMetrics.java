@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
@@ -58,7 +58,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
         ofMember("degraded", "1 if this node rejects writes or has stopped participating, else 0",
                 status -> flag(status.degraded() != null));
         ofMember("state.differs", "1 while the values of this node differ from those of a majority, else 0",
-                status -> flag(Degradation.OTHER_STATE.equals(status.degradation())));
+                status -> flag(DegradedStatus.OTHER_STATE.equals(status.degradation())));
         status("revision", "The revision of the configuration on this node", NodeStatus::revision);
         sizes();
         gauge("writes.pending", "The writes through this node that wait for their outcome", node.node()::writesInProgress);
@@ -70,7 +70,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
                 () -> node.node().followers().total().followers());
         gauge("values.stale",
                 "The live values, beans and settings that keep earlier values, because they can't use the new ones",
-                () -> node.application().parts().rejections().size());
+                () -> node.application().components().rejections().size());
         gauge("restart.pending", "The properties of which this instance uses an older value until it restarts",
                 () -> node.application().outdatedValueFinder().find(name -> true).size());
         gauge("proposals.waiting", "The proposals that wait for an approval, without outdated ones", () -> {

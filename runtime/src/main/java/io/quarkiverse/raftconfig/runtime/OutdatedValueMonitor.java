@@ -43,7 +43,7 @@ final class OutdatedValueMonitor {
     /** Code may read a value again at any time. */
     private static final Duration WHILE_OUTDATED = Duration.ofSeconds(30);
 
-    private final ApplicationPhase application;
+    private final ApplicationReadyPhase application;
     private final EmbeddedNode embedded;
     private final OutdatedValueFinder values;
     private final Executor workers;
@@ -51,7 +51,7 @@ final class OutdatedValueMonitor {
     private final AtomicBoolean isDueLater = new AtomicBoolean();
     private volatile List<RejectedValues> reportedFailures = List.of();
 
-    OutdatedValueMonitor(ApplicationPhase application, Executor workers) {
+    OutdatedValueMonitor(ApplicationReadyPhase application, Executor workers) {
         this.application = application;
         this.embedded = application.sourcePhase().embedded();
         this.values = application.outdatedValueFinder();
@@ -90,7 +90,7 @@ final class OutdatedValueMonitor {
     void pollFailures(FollowerNode follower) {
         onWorkerAfter(FAILURES_INTERVAL, () -> {
             pollFailures(follower);
-            if (!application.parts().rejections().equals(reportedFailures)) {
+            if (!application.components().rejections().equals(reportedFailures)) {
                 report(follower);
             }
         });
@@ -107,14 +107,15 @@ final class OutdatedValueMonitor {
                 isDue.set(false);
                 // Only then is it known whether a bean has failed.
                 NodeEventLoop.unlessStopped(() -> {
-                    var unused = application.parts().catchUp().whenCompleteAsync((done, failure) -> report(follower), workers);
+                    var unused = application.components().catchUp().whenCompleteAsync((done, failure) -> report(follower),
+                            workers);
                 });
             });
         }
     }
 
     private synchronized void report(FollowerNode follower) {
-        reportedFailures = application.parts().rejections();
+        reportedFailures = application.components().rejections();
         BuildInstances condition = application.condition();
         NodeEventLoop.unlessStopped(() -> follower.reportCondition(condition));
         if (condition.outdated().instances() > 0) {

@@ -140,7 +140,7 @@ public final class RaftConfigHolder {
             running = null;
         }
         if (node != null) {
-            SourcePhase sourcePhase = node.sourcePhase();
+            SourceReadyPhase sourcePhase = node.sourcePhase();
             if (sourcePhase != null) {
                 sourcePhase.attempt().explainFailure();
             }

@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
@@ -110,8 +110,8 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    LiveParts liveParts() {
-        return application().parts();
+    LiveComponentRegistry liveComponents() {
+        return application().components();
     }
 
     @Produces
@@ -135,7 +135,7 @@ public class RaftConfigProducers {
         ValidatedSettings settings = embedded.settings();
         WriteValidator validator = new WriteValidator(settings.writeLimits(), checks, embedded.encryption());
         ConfigClient client = new ConfigClient(node, validator, thread, settings.mapping().limits().watches(),
-                application().parts());
+                application().components());
         embedded.usedBy(client);
         return client;
     }
@@ -170,7 +170,7 @@ public class RaftConfigProducers {
     <T> LiveValue<T> liveValue(InjectionPoint point) {
         LiveValueSpec live = LiveValueSpec.of(point);
         EmbeddedNode node = RaftConfigHolder.runningOrNull();
-        ConfigPhase configPhase = node == null ? null : node.configPhase();
+        ConfigReadyPhase configPhase = node == null ? null : node.configPhase();
         return (LiveValue<T>) (configPhase == null ? new LiveValueSpec.Lazy<>(() -> live.in(application().configPhase()))
                 : live.in(configPhase));
     }
@@ -193,7 +193,7 @@ public class RaftConfigProducers {
         return new UniConfigStore(client);
     }
 
-    private static ApplicationPhase application() {
+    private static ApplicationReadyPhase application() {
         return RaftConfigHolder.running().application();
     }
 }

@@ -74,7 +74,7 @@ public class RaftConfigRecorder {
     /** Recorded at run time init: from now on the application's configuration is complete. */
     public void configurationIsComplete() {
         // This thread has the right class loader. The thread that first uses a bean may have another one.
-        RaftConfigHolder.ifRunning(node -> node.enter(ConfigPhase.of(Objects.requireNonNull(node.sourcePhase()),
+        RaftConfigHolder.ifRunning(node -> node.enter(ConfigReadyPhase.of(Objects.requireNonNull(node.sourcePhase()),
                 ConfigProvider.getConfig().unwrap(SmallRyeConfig.class), Thread.currentThread().getContextClassLoader(),
                 VALIDATOR)));
     }
@@ -82,7 +82,7 @@ public class RaftConfigRecorder {
     /** Recorded after the configuration is complete: from now on, other nodes can ask this application about new values. */
     public void checksValues() {
         RaftConfigHolder.ifRunning(node -> {
-            ApplicationPhase running = ApplicationPhase.of(Objects.requireNonNull(node.configPhase()));
+            ApplicationReadyPhase running = ApplicationReadyPhase.of(Objects.requireNonNull(node.configPhase()));
             node.enter(running);
             running.answerOtherNodes();
         });

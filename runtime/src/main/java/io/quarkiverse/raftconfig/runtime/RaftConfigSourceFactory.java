@@ -68,7 +68,7 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         security.reportsTo(node.nameRules());
         SecuritySettingsInterceptor.readAll(context.iterateNames(), context::getValue);
         ConfigBuilderSettings builderSettings = ConfigBuilderSettings.of(builder);
-        SourcePhase sourcePhase = SourcePhase.of(node, schema, builderSettings, reads, context.getProfiles(),
+        SourceReadyPhase sourcePhase = SourceReadyPhase.of(node, schema, builderSettings, reads, context.getProfiles(),
                 notMapped(context, schema).and(name -> !builderSettings.ignores(name)),
                 isTrue(context, Config.PROPERTY_EXPRESSIONS_ENABLED, true));
         // Before any extension connects with a wrong password.

@@ -5,10 +5,10 @@ package io.quarkiverse.raftconfig.runtime;
  *
  * <pre>
  * the node runs
- *   SourcePhase        the config source exists, and Quarkus builds the configuration
- *   ConfigPhase        the configuration is complete, and live values can be created
- *   ApplicationPhase   writes are checked, and other nodes can ask the application
+ *   SourceReadyPhase        the config source exists, and Quarkus builds the configuration
+ *   ConfigReadyPhase        the configuration is complete, and live values can be created
+ *   ApplicationReadyPhase   writes are checked, and other nodes can ask the application
  * </pre>
  */
-sealed interface StartPhase permits SourcePhase, ConfigPhase, ApplicationPhase {
+sealed interface StartPhase permits SourceReadyPhase, ConfigReadyPhase, ApplicationReadyPhase {
 }

@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
-import io.quarkiverse.raftconfig.runtime.source.LivePart;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
@@ -37,8 +37,8 @@ import io.smallrye.config.SecretKeys;
  * The stored values that the application reads, but this node can't decrypt. Such a value must not give way to a lower source.
  * A running instance keeps its last value and reports that, and a follower does not start. Thread-safe.
  */
-final class UnreadableSecrets implements LivePart {
-    private final SourcePhase phase;
+final class UnreadableSecrets implements LiveComponent {
+    private final SourceReadyPhase phase;
     private final List<String> profiles;
     private final Function<String, @Nullable ConfigValue> otherSources;
     private final Supplier<Iterator<String>> names;
@@ -54,7 +54,7 @@ final class UnreadableSecrets implements LivePart {
      * @param otherSources reads the configuration without the store
      * @param names lists the properties of the configuration
      */
-    UnreadableSecrets(SourcePhase phase, List<String> profiles, Function<String, @Nullable ConfigValue> otherSources,
+    UnreadableSecrets(SourceReadyPhase phase, List<String> profiles, Function<String, @Nullable ConfigValue> otherSources,
             Supplier<Iterator<String>> names) {
         this.phase = phase;
         this.profiles = profiles;

@@ -15,7 +15,7 @@ public class WithoutReplicatedValuesInterceptor {
     @AroundInvoke
     Object aroundInvoke(InvocationContext method) throws Exception {
         EmbeddedNode node = RaftConfigHolder.runningOrNull();
-        SourcePhase sourcePhase = node == null ? null : node.sourcePhase();
+        SourceReadyPhase sourcePhase = node == null ? null : node.sourcePhase();
         return sourcePhase == null ? method.proceed() : sourcePhase.source().without(Unchecked.supplier(method::proceed));
     }
 }

@@ -25,7 +25,7 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
         }
         return checkResults(write, context, pending.deadline).thenAccept(checkResults -> {
             pending.judged(checkResults);
-            rules.check(pending, context, WriteRule.Stage.AFTER_VERDICTS);
+            rules.check(pending, context, WriteRule.Stage.AFTER_CHECK_RESULTS);
         }).thenAcceptBoth(startProblems(write, context, pending.deadline), (accepted, start) -> {
             pending.startProblems = start.violations();
             pending.judged(pending.checkResults.withGapsOf(start));

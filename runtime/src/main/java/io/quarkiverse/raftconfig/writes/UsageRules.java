@@ -24,7 +24,9 @@ import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
-/** The rules that depend on how applications use a name: the one on this node, and the others by their check results. May block. */
+/**
+ * The rules that depend on how applications use a name: the one on this node, and the others by their check results. May block.
+ */
 record UsageRules(WriteValidator validator, Write write, WriteContext context, CombinedCheckResults checkResults) {
     /** {@link WriteRule#KNOWN_NAMES}. */
     void checkKnown() {

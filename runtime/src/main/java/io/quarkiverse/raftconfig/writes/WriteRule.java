@@ -41,15 +41,15 @@ enum WriteRule {
     OTHER_APPLICATIONS(Stage.AFTER_READ),
 
     /** Another application with a name knows its own names that get new values. */
-    KNOWN_NAMES(Stage.AFTER_VERDICTS),
+    KNOWN_NAMES(Stage.AFTER_CHECK_RESULTS),
     /** An application uses each name that gets a new value, if its {@link ImportLimits} demand that. */
-    USED_NAMES(Stage.AFTER_VERDICTS),
+    USED_NAMES(Stage.AFTER_CHECK_RESULTS),
     /** The running applications that read a secret have the key with which it is encrypted. */
-    READABLE_SECRETS(Stage.AFTER_VERDICTS),
+    READABLE_SECRETS(Stage.AFTER_CHECK_RESULTS),
     /** With {@code unchecked=reject}: the applications that may read the names have made all their checks. */
-    CHECKED(Stage.AFTER_VERDICTS),
+    CHECKED(Stage.AFTER_CHECK_RESULTS),
     /** Running instances can try at least one value. An import needs none: a pipeline asks for a trial of every file. */
-    TRIABLE(Stage.AFTER_VERDICTS);
+    TRIABLE(Stage.AFTER_CHECK_RESULTS);
 
     /** When a rule is checked. Within a stage, the {@link WritePolicy} gives the order. */
     enum Stage {
@@ -58,7 +58,7 @@ enum WriteRule {
         /** Unless the write is a retry. The state is the current one if {@link RuleChecks#needCurrentState} asks for it. */
         AFTER_READ,
         /** With the check results of the other applications. */
-        AFTER_VERDICTS
+        AFTER_CHECK_RESULTS
     }
 
     private final Stage stage;

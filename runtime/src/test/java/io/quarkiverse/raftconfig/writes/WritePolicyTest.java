@@ -57,7 +57,7 @@ class WritePolicyTest {
     @Test
     void aKindWithRulesThatNeedVerdictsAsksTheOtherApplications() {
         assertThat(COLUMNS).map(column -> column.policy().rulesFor(Write.Origin.HTTP))
-                .filteredOn(rules -> rules.stream().anyMatch(it -> it.stage() == WriteRule.Stage.AFTER_VERDICTS))
+                .filteredOn(rules -> rules.stream().anyMatch(it -> it.stage() == WriteRule.Stage.AFTER_CHECK_RESULTS))
                 .isNotEmpty().allSatisfy(rules -> assertThat(rules).contains(WriteRule.OTHER_APPLICATIONS));
     }
 

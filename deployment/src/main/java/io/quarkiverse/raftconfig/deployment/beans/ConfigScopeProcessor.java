@@ -27,8 +27,8 @@ import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.live.CountsCalls;
 import io.quarkiverse.raftconfig.runtime.live.LiveMappings;
-import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
 import io.quarkiverse.raftconfig.runtime.live.ReloadFailureProbe;
+import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
@@ -98,7 +98,7 @@ public final class ConfigScopeProcessor {
             return;
         }
         beans.produce(AdditionalBeanBuildItem.builder().setUnremovable()
-                .addBeanClasses(LiveUpdates.class, ReloadFailureProbe.class, LiveLifecycle.class).build());
+                .addBeanClasses(ReloadScheduler.class, ReloadFailureProbe.class, LiveLifecycle.class).build());
         beans.produce(new AdditionalBeanBuildItem(CountsCalls.class, CountsCalls.Counter.class, LiveMappings.Newest.class));
         IndexView classes = index.getComputingIndex();
         transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses()

@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.deployment.beans.NonReloadableBeansBuildItem;
 import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
 import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
-import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
+import io.quarkiverse.raftconfig.runtime.schema.SchemaTextFormat;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
@@ -99,9 +99,9 @@ public final class SchemaProcessor {
         platform.libraries().forEach(declarations::add);
         declarations.addAll(platform.opened(config.open().orElse(List.of())));
         roots.removeIf(it -> (it.prefix() + ".").startsWith(PLATFORM));
-        resources.produce(new GeneratedResourceBuildItem(SchemaText.RESOURCE,
-                SchemaText.write(roots, declarations).getBytes(StandardCharsets.UTF_8)));
-        images.produce(new NativeImageResourceBuildItem(SchemaText.RESOURCE));
+        resources.produce(new GeneratedResourceBuildItem(SchemaTextFormat.RESOURCE,
+                SchemaTextFormat.write(roots, declarations).getBytes(StandardCharsets.UTF_8)));
+        images.produce(new NativeImageResourceBuildItem(SchemaTextFormat.RESOURCE));
         return new SchemaBuildItem(roots, declarations);
     }
 

@@ -56,8 +56,8 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.arc.Unremovable;
@@ -82,9 +82,9 @@ class ConfigScopedTest {
     @Inject
     ConfigStore store;
     @Inject
-    LiveUpdates updates;
+    ReloadScheduler updates;
     @Inject
-    LiveParts parts;
+    LiveComponentRegistry components;
     @Inject
     PropertyUsageAnalyzer usageAnalyzer;
     @Inject
@@ -203,14 +203,14 @@ class ConfigScopedTest {
 
         assertThat(fragile.mode()).isEqualTo("fine");
         assertThat(produced.get()).isEqualTo("other");
-        assertThat(parts.rejections().stream().map(RejectedValues::description)).singleElement().asString()
+        assertThat(components.rejections().stream().map(RejectedValues::description)).singleElement().asString()
                 .contains(Fragile.class.getName(), "IllegalStateException at").doesNotContain("the value");
 
         // and when the value is taken back, then nothing is created
         Object before = fragile.self();
         write("fragile.mode", "fine");
         assertThat(fragile.self()).isSameAs(before);
-        assertThat(parts.rejections().stream().map(RejectedValues::description)).isEmpty();
+        assertThat(components.rejections().stream().map(RejectedValues::description)).isEmpty();
     }
 
     @Test
@@ -222,7 +222,7 @@ class ConfigScopedTest {
         Fragile.isDown = false;
 
         skipSecondsUntil(() -> fragile.mode().equals("later"));
-        assertThat(parts.rejections().stream().map(RejectedValues::description)).isEmpty();
+        assertThat(components.rejections().stream().map(RejectedValues::description)).isEmpty();
     }
 
     @Test
@@ -235,7 +235,7 @@ class ConfigScopedTest {
 
         // when it has taken too long, then the other beans change
         skipSecondsUntil(() -> produced.get().equals("with the hang"));
-        assertThat(parts.rejections().stream().map(RejectedValues::description)).singleElement().asString()
+        assertThat(components.rejections().stream().map(RejectedValues::description)).singleElement().asString()
                 .contains("has not ended within 30 seconds");
 
         // and it is not repeated while it hangs, and the correction arrives

@@ -48,7 +48,7 @@ import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
+import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
 import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkus.arc.All;
@@ -75,7 +75,7 @@ class UnchangedBeansTest {
     @Inject
     ConfigStore store;
     @Inject
-    LiveUpdates updates;
+    ReloadScheduler updates;
     @Inject
     PropertyUsageAnalyzer usageAnalyzer;
     @Inject

@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.StateDecryptor;
+import io.quarkiverse.raftconfig.properties.state.StateDecrypter;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
@@ -94,8 +94,8 @@ public class ReadBenchmark {
                 .addSystemSources()
                 .withSources(new PropertiesConfigSource(file, "application.properties", 250));
         ConfigState state = state();
-        StateDecryptor decryptor = new StateDecryptor(encrypted -> null);
-        Supplier<StateWithTrial> seen = () -> decryptor.of(state.published()).seen();
+        StateDecrypter decrypter = new StateDecrypter(encrypted -> null);
+        Supplier<StateWithTrial> seen = () -> decrypter.of(state.published()).seen();
         RaftConfigSource source = new RaftConfigSource(seen, NameRules.DEFAULTS::isProtected, name -> false,
                 new CollectionSyntax(name -> false, name -> false, name -> false), 270, true, Runnable::run);
         ConfigReadTracker reads = new ConfigReadTracker();

@@ -65,11 +65,11 @@ import io.quarkiverse.raftconfig.runtime.schema.NextStartSimulator;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
+import io.quarkiverse.raftconfig.runtime.schema.SchemaTextFormat;
 import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
@@ -143,10 +143,10 @@ public final class WiredNode {
         DeclaredValueValidator values = new DeclaredValueValidator(schema, config, ConfigBuilderSettings.PLAIN, VALIDATOR,
                 application);
         PropertyDependents dependents = new PropertyDependents(schema, config, source, reads, List::of);
-        LiveParts parts = new LiveParts(stateProvider::now, profiles, loop::execute,
+        LiveComponentRegistry components = new LiveComponentRegistry(stateProvider::now, profiles, loop::execute,
                 new LiveValues(source, stateProvider::now, config, ConfigBuilderSettings.PLAIN, application,
                         ConfigValidator.EMPTY));
-        PropertyReaderFinder readers = new PropertyReaderFinder(schema, reads, dependents, parts,
+        PropertyReaderFinder readers = new PropertyReaderFinder(schema, reads, dependents, components,
                 stateProvider.now().hypothetical(), Set.of(), false);
         PropertyUsageAnalyzer usageAnalyzer = new PropertyUsageAnalyzer(schema, reads, dependents, readers, names, profiles);
         HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, source, reads, ConfigBuilderSettings.PLAIN,
@@ -161,11 +161,12 @@ public final class WiredNode {
         ApplicationBuild build = new ApplicationBuild(deployment.name(), schema.fingerprint(), profiles);
         client = new ConfigClient(node, new WriteValidator(WriteLimits.DEFAULTS, checks, encryption),
                 new OnLoop(loop::execute), 100);
-        api = new ApiResource(node, client, new Responses(node, StreamIntervals.DEFAULTS), usageReporter, values, build, parts,
+        api = new ApiResource(node, client, new Responses(node, StreamIntervals.DEFAULTS), usageReporter, values, build,
+                components,
                 StreamIntervals.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null), new DiskSpace(null),
                 new ExtensionVersion("test"), new TokenSettings(List.of(PROFILE), 0));
-        LocalApplication local = new LocalApplication(build, node, encryption, parts,
+        LocalApplication local = new LocalApplication(build, node, encryption, components,
                 checkRequest -> new CheckRequestEvaluator(checkRequest, checks, usageReporter, profiles, true, true),
                 () -> BuildInstances.of(1, node.state().revision()),
                 new LocalApplication.Trials(usageAnalyzer, stateProvider::tries, null),
@@ -181,7 +182,7 @@ public final class WiredNode {
         return Schema.of(new ClassLoader() {
             @Override
             public InputStream getResourceAsStream(String name) {
-                return new ByteArrayInputStream(SchemaText.write(List.of(), declared).getBytes(StandardCharsets.UTF_8));
+                return new ByteArrayInputStream(SchemaTextFormat.write(List.of(), declared).getBytes(StandardCharsets.UTF_8));
             }
         });
     }

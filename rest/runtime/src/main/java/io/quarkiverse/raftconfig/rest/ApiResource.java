@@ -31,7 +31,7 @@ import io.quarkiverse.raftconfig.rest.applications.ApplicationReads;
 import io.quarkiverse.raftconfig.rest.applications.ApplicationRetirement;
 import io.quarkiverse.raftconfig.rest.applications.ApplicationTokens;
 import io.quarkiverse.raftconfig.rest.applications.DeployedValueViews;
-import io.quarkiverse.raftconfig.rest.applications.EffectiveReads;
+import io.quarkiverse.raftconfig.rest.applications.EffectiveValueReads;
 import io.quarkiverse.raftconfig.rest.applications.SchemaReads;
 import io.quarkiverse.raftconfig.rest.applications.TokenSettings;
 import io.quarkiverse.raftconfig.rest.cluster.ClusterOperations;
@@ -58,7 +58,7 @@ import io.quarkiverse.raftconfig.rest.spring.SpringReads;
 import io.quarkiverse.raftconfig.rest.spring.SpringReads.Address;
 import io.quarkiverse.raftconfig.rest.stream.WatchReads;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -90,7 +90,7 @@ public class ApiResource {
     private final ApplicationReads applications;
     private final ApplicationTokens tokens;
     private final ApplicationRetirement retirement;
-    private final EffectiveReads effective;
+    private final EffectiveValueReads effective;
     private final BackupOperations backups;
     private final MembershipOperations members;
     private final ClusterOperations operations;
@@ -98,7 +98,8 @@ public class ApiResource {
     public ApiResource(Node node, ConfigClient client, Responses responses, UsageReporter usageReporter,
             DeclaredValueValidator values,
             ApplicationBuild build,
-            LiveParts parts, StreamIntervals intervals, ConsoleSettings settings, DiskSpace disk, ExtensionVersion version,
+            LiveComponentRegistry components, StreamIntervals intervals, ConsoleSettings settings, DiskSpace disk,
+            ExtensionVersion version,
             TokenSettings tokenSettings) {
         OverrideResolver overrideResolver = usageReporter.overrideResolver();
         WriteResponses writeResponses = new WriteResponses(node, client, usageReporter, build);
@@ -115,14 +116,15 @@ public class ApiResource {
                 () -> node instanceof MemberNode member ? member.applications().builds() : List.of(build));
         this.watches = new WatchReads(responses, client, intervals);
         this.spring = new SpringReads(responses, client, overrideResolver);
-        this.status = new StatusReads(node, usageReporter.schema(), usageReporter.outdatedValueFinder(), parts, client, version,
+        this.status = new StatusReads(node, usageReporter.schema(), usageReporter.outdatedValueFinder(), components, client,
+                version,
                 disk, settings);
         this.callers = new CallerReads();
         this.schema = new SchemaReads(usageReporter, values);
         this.applicationList = new ApplicationList(node);
         this.applications = new ApplicationReads(node, usageReporter.names());
         this.tokens = new ApplicationTokens(node, client, tokenSettings);
-        this.effective = new EffectiveReads(node, client, usageReporter, parts,
+        this.effective = new EffectiveValueReads(node, client, usageReporter, components,
                 new DeployedValueViews(usageReporter, client, settings));
         this.backups = new BackupOperations(responses, client, writeResponses);
         this.members = new MembershipOperations(node);

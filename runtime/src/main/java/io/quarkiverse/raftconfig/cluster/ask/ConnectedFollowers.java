@@ -59,7 +59,7 @@ public interface ConnectedFollowers extends TrialParticipant.Below {
     }
 
     /** Asks one instance of a build in {@link #builds}. Never fails. */
-    default CompletionStage<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
+    default CompletionStage<FeedResponse> ask(FeedRequest.Check request, long timeoutMillis) {
         return CompletableFuture.completedFuture(QueryableApplication.NOT_CHECKED);
     }
 

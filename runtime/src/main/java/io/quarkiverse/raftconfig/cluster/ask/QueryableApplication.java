@@ -71,9 +71,9 @@ public interface QueryableApplication {
     }
 
     /** Answers another node. Never fails. */
-    default CompletionStage<FeedResponse> answer(FeedRequest.Check question, long timeoutMillis) {
+    default CompletionStage<FeedResponse> answer(FeedRequest.Check request, long timeoutMillis) {
         // Any exception, also one from decoding the values, becomes NOT_CHECKED.
-        return CompletableFuture.completedFuture(question)
+        return CompletableFuture.completedFuture(request)
                 .thenCompose(check -> check.checkRequest() != null ? evaluate(check.checkRequest(), timeoutMillis)
                         : evaluate(CheckRequest.ofValues(check.values()), timeoutMillis)
                                 .thenApply(it -> new FeedResponse.Checked(it.problems())))

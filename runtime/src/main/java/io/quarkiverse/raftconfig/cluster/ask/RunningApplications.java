@@ -71,7 +71,7 @@ public final class RunningApplications {
     /** What the connected members have announced. */
     private final ConcurrentMap<NodeId, FeedFrame.Builds> ofMembers = new ConcurrentSkipListMap<>();
     private final Map<ApplicationBuild, Long> silentUntilMillis = new ConcurrentHashMap<>();
-    private final RejectionLimits rejections = new RejectionLimits();
+    private final RejectionRateLimiter rejections = new RejectionRateLimiter();
 
     /**
      * @param checkers the same members, with a limit of their own: one write may ask them about a thousand builds
@@ -157,8 +157,8 @@ public final class RunningApplications {
     }
 
     /** For another member: asks only this application, and those that follow this member. */
-    public CompletionStage<FeedResponse> answer(FeedRequest.Check question, long timeoutMillis) {
-        return answer(own, followers.get(), question, timeoutMillis);
+    public CompletionStage<FeedResponse> answer(FeedRequest.Check request, long timeoutMillis) {
+        return answer(own, followers.get(), request, timeoutMillis);
     }
 
     /**
@@ -168,10 +168,10 @@ public final class RunningApplications {
      * @param own null while it starts
      */
     public static CompletionStage<FeedResponse> answer(@Nullable QueryableApplication own, ConnectedFollowers below,
-            FeedRequest.Check question,
+            FeedRequest.Check request,
             long timeoutMillis) {
-        return own != null && own.build().equals(question.build()) ? own.answer(question, timeoutMillis)
-                : below.ask(question, timeoutMillis);
+        return own != null && own.build().equals(request.build()) ? own.answer(request, timeoutMillis)
+                : below.ask(request, timeoutMillis);
     }
 
     /**
@@ -195,8 +195,8 @@ public final class RunningApplications {
         long beganMillis = loop.nowMillis();
         long ownerAtMillis = beganMillis + Math.min(Math.max(ownerMillis, loop.limits().checkMillis()),
                 timeoutMillis - Math.min(timeoutMillis / 2, loop.limits().commitMillis()));
-        CheckRound first = round(asked, here, isForFollower);
-        CompletableFuture<CheckRound> ready = reportsAbsent && lacksExpected(first, beganMillis)
+        WriteCheckRound first = round(asked, here, isForFollower);
+        CompletableFuture<WriteCheckRound> ready = reportsAbsent && lacksExpected(first, beganMillis)
                 ? awaitExpected(first, ownerAtMillis).thenApply(waited -> round(asked, here, isForFollower))
                 : CompletableFuture.completedFuture(first);
         return ready.thenCompose(round -> {
@@ -214,12 +214,12 @@ public final class RunningApplications {
     }
 
     /** Whether a reader of the write may connect soon. Just after its start, a member does not know who reads shared names. */
-    private boolean lacksExpected(CheckRound round, long now) {
+    private boolean lacksExpected(WriteCheckRound round, long now) {
         return (expected.hasAny(now) && round.hasSharedNames())
                 || round.absent().stream().anyMatch(name -> expected.has(now, name) && !isRunning(name));
     }
 
-    private CompletableFuture<Void> awaitExpected(CheckRound round, long deadlineMillis) {
+    private CompletableFuture<Void> awaitExpected(WriteCheckRound round, long deadlineMillis) {
         long now = loop.nowMillis();
         if (now >= deadlineMillis || !lacksExpected(round, now)) {
             return CompletableFuture.completedFuture(null);
@@ -240,12 +240,12 @@ public final class RunningApplications {
     }
 
     /** Those that may read a name of the write, but had no instance to ask at {@code askedMillis}. */
-    private List<String> absent(CheckRound round, long askedMillis) {
+    private List<String> absent(WriteCheckRound round, long askedMillis) {
         return Stream.concat(round.absent().stream(), expected.names(askedMillis)
                 .filter(name -> !isRunning(name) && round.hasSharedNames()).map(PropertyName::printable)).toList();
     }
 
-    private CheckRound round(CheckRequest asked, ApplicationBuild here, boolean isForFollower) {
+    private WriteCheckRound round(CheckRequest asked, ApplicationBuild here, boolean isForFollower) {
         // A store has hundreds of builds, and most writes concern those of one application.
         List<@Nullable String> profiles = asked.names().map(name -> ParsedName.of(name).profile()).distinct().toList();
         SortedSet<ApplicationBuild> builds = announced().filter(build -> profiles.stream().anyMatch(build::mayRead))
@@ -253,17 +253,17 @@ public final class RunningApplications {
         if (isForFollower || !here.equals(ApplicationBuild.UNKNOWN)) {
             builds.add(here);
         }
-        return new CheckRound(asked, builds, here, isForFollower);
+        return new WriteCheckRound(asked, builds, here, isForFollower);
     }
 
-    private SortedMap<ApplicationBuild, CompletableFuture<FeedResponse>> ask(CheckRound round, long othersMillis,
+    private SortedMap<ApplicationBuild, CompletableFuture<FeedResponse>> ask(WriteCheckRound round, long othersMillis,
             long ownersMillis) {
         SortedMap<ApplicationBuild, CompletableFuture<FeedResponse>> responses = new TreeMap<>();
         long askedMillis = loop.nowMillis();
         long leftBytes = SENT_BYTES_MAX;
-        for (Map.Entry<ApplicationBuild, CheckRound.Part> entry : round.parts()) {
+        for (Map.Entry<ApplicationBuild, WriteCheckRound.Part> entry : round.parts()) {
             ApplicationBuild build = entry.getKey();
-            CheckRound.Part part = entry.getValue();
+            WriteCheckRound.Part part = entry.getValue();
             boolean isOwner = round.isOnlyOwner(build);
             long timeoutMillis = isOwner ? ownersMillis : othersMillis;
             boolean mayAnswer = !build.isUnknown() && (!isSilent(build) || isOwner);
@@ -333,16 +333,16 @@ public final class RunningApplications {
     }
 
     /** Asks one instance of a build, wherever it runs. Never fails. */
-    public CompletableFuture<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
-        ApplicationBuild build = question.build();
+    public CompletableFuture<FeedResponse> ask(FeedRequest.Check request, long timeoutMillis) {
+        ApplicationBuild build = request.build();
         QueryableApplication current = own;
         boolean isHere = (current != null && current.build().equals(build)) || followers.get().builds().contains(build);
         NodeId member = isHere ? null
                 : ofMembers.entrySet().stream().filter(it -> it.getValue().builds().contains(build)).map(Map.Entry::getKey)
                         .findFirst()
                         .orElse(null);
-        CompletionStage<FeedResponse> response = member == null ? answer(question, timeoutMillis)
-                : checkers.ask(member::equals, question, timeoutMillis)
+        CompletionStage<FeedResponse> response = member == null ? answer(request, timeoutMillis)
+                : checkers.ask(member::equals, request, timeoutMillis)
                         .thenApply(responses -> responses.isEmpty() ? QueryableApplication.NOT_CHECKED : responses.get(0));
         return orNotChecked(response, timeoutMillis);
     }

@@ -4,7 +4,7 @@
  * The other side is {@code runtime.answer.LocalApplication}.
  *
  * <pre>
- * member with the write   RunningApplications.check    one request for each build; CheckRound decides what it contains
+ * member with the write   RunningApplications.check    one request for each build, made by WriteCheckRound
  *        │                RunningApplications.ask      to the member that has announced the build, which may be this one
  *        ↓
  * each node on the way    RunningApplications.answer   the node's own application answers if it has the build
@@ -12,7 +12,7 @@
  *        ↓
  * follower                LocalApplication.evaluate    the FeedResponse.Checked goes back the same way
  *        ↓
- * member with the write   CheckRound.result            the responses become CombinedCheckResults
+ * member with the write   WriteCheckRound.result       the responses become CombinedCheckResults
  * </pre>
  *
  * {@code model} has the requests and results. {@code writes.CheckRequests} turns a write into a request, and

@@ -113,7 +113,7 @@ final class ApplicationFilter {
         } else if (frame instanceof FeedFrame.Answer answer) {
             return passedIf(isOwn(answer.response()), answer);
         } else if (frame instanceof FeedFrame.Ask ask) {
-            return question(ask);
+            return filterRequest(ask);
         }
         return new Forged();
     }
@@ -162,7 +162,7 @@ final class ApplicationFilter {
                 || awaited.stale().stream().allMatch(it -> it.application().equals(scope.application()));
     }
 
-    private Result question(FeedFrame.Ask ask) {
+    private Result filterRequest(FeedFrame.Ask ask) {
         if (ask.request() instanceof FeedRequest.Write write) {
             return command(ask, write.command(), own -> new FeedRequest.Write(write.cluster(), own, write.isCopy()));
         } else if (ask.request() instanceof FeedRequest.Read read && read.command() != null) {

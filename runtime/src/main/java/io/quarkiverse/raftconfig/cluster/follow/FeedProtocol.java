@@ -268,14 +268,14 @@ public final class FeedProtocol {
      *
      * @return its connection; {@link ReturnAddress#OWN} if there is none
      */
-    public long ask(long id, long timeoutMillis, FeedRequest.Check question) {
+    public long ask(long id, long timeoutMillis, FeedRequest.Check request) {
         // A follower that hangs is silent: another one is asked then.
-        FollowerFeed latest = census.linksTo(question.build()).stream().map(link -> Objects.requireNonNull(feeds.get(link)))
+        FollowerFeed latest = census.linksTo(request.build()).stream().map(link -> Objects.requireNonNull(feeds.get(link)))
                 .max(Comparator.comparingLong(feed -> feed.receivedAtMillis)).orElse(null);
         if (latest == null) {
             return ReturnAddress.OWN;
         }
-        latest.send(new FeedFrame.Ask(id, timeoutMillis, question));
+        latest.send(new FeedFrame.Ask(id, timeoutMillis, request));
         return latest.link;
     }
 
@@ -292,11 +292,11 @@ public final class FeedProtocol {
      * @param among the connections that may be asked
      * @return the connections of those that will answer. For the others, only their reports are known
      */
-    public List<Long> ask(long id, long timeoutMillis, FeedRequest.Await question, Set<Long> among) {
+    public List<Long> ask(long id, long timeoutMillis, FeedRequest.Await request, Set<Long> among) {
         List<FollowerFeed> asked = census.linksThatAwait().stream().filter(among::contains)
-                .map(link -> Objects.requireNonNull(feeds.get(link))).filter(feed -> feed.isConcernedBy(question.revision()))
+                .map(link -> Objects.requireNonNull(feeds.get(link))).filter(feed -> feed.isConcernedBy(request.revision()))
                 .toList();
-        asked.forEach(feed -> feed.send(new FeedFrame.Ask(id, timeoutMillis, question)));
+        asked.forEach(feed -> feed.send(new FeedFrame.Ask(id, timeoutMillis, request)));
         return asked.stream().map(feed -> feed.link).toList();
     }
 

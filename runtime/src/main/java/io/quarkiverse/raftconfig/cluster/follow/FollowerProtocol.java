@@ -282,7 +282,7 @@ public final class FollowerProtocol {
         } else if (frame instanceof FeedFrame.Part part) {
             onPart(now, upstream, part);
         } else if (frame instanceof FeedFrame.Answer answer) {
-            requests.reply(answer);
+            requests.received(answer);
         } else if (frame instanceof FeedFrame.Refer refer) {
             referredTo = new ArrayList<>(refer.addresses());
             referredTo.remove(settings.address());

@@ -55,7 +55,7 @@ final class PendingRequests {
         return frames;
     }
 
-    void reply(FeedFrame.Answer answer) {
+    void received(FeedFrame.Answer answer) {
         open.computeIfPresent(answer.id(),
                 (id, old) -> new Open(old.returnAddress, old.deadlineMillis, old.request, old.sent, answer.response()));
     }

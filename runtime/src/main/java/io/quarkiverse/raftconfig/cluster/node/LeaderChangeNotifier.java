@@ -4,23 +4,23 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.ListenerNotifier;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftCore;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /** Logs changes of the leader, and notifies the rest of the node and its listeners. Lives on the loop. */
-final class LeaderChangeNotifier extends NodePart {
+final class LeaderChangeNotifier extends NodeComponent {
     private final ListenerNotifier notifier;
     private final Runnable onChange;
     private @Nullable NodeId lastLeader;
     private long lastLeaderTerm;
 
-    LeaderChangeNotifier(HostParts parts, ListenerNotifier notifier, Runnable onChange) {
-        super(parts);
+    LeaderChangeNotifier(SharedNodeServices services, ListenerNotifier notifier, Runnable onChange) {
+        super(services);
         this.notifier = notifier;
         this.onChange = onChange;
     }

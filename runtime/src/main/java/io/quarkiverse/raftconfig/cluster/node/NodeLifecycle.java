@@ -12,19 +12,19 @@ import io.quarkiverse.raftconfig.cluster.node.host.ClusterAffiliation;
 import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
 import io.quarkiverse.raftconfig.cluster.node.host.DiskStallDetector;
 import io.quarkiverse.raftconfig.cluster.node.host.EntryApplier;
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.ListenerNotifier;
 import io.quarkiverse.raftconfig.cluster.node.host.LogAppender;
 import io.quarkiverse.raftconfig.cluster.node.host.LoopInbox;
 import io.quarkiverse.raftconfig.cluster.node.host.NodeAvailability;
 import io.quarkiverse.raftconfig.cluster.node.host.RequestDeadlines;
-import io.quarkiverse.raftconfig.cluster.node.host.StateWaits;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
+import io.quarkiverse.raftconfig.cluster.node.host.StateAwaiter;
 import io.quarkiverse.raftconfig.cluster.node.host.StoreWriter;
 import io.quarkiverse.raftconfig.cluster.node.membership.FoundingHost;
 import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
 import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
@@ -65,7 +65,7 @@ final class NodeLifecycle {
     private final NodeAvailability availability;
     private final CoreHost host;
     private final EntryApplier applier;
-    final HostParts parts;
+    final SharedNodeServices services;
     final LoopInbox inbox;
     private final NodeSnapshots snapshots;
     private final NodeMembership membership;
@@ -97,29 +97,31 @@ final class NodeLifecycle {
 
         this.availability = new NodeAvailability(self.node(), transport, this::degraded, this::suspended);
         RequestDeadlines deadlines = new RequestDeadlines(loop);
-        StateWaits waits = new StateWaits(deadlines);
+        StateAwaiter awaiter = new StateAwaiter(deadlines);
         StoreWriter writer = new StoreWriter(store, executors.store(), loop, ports.times(), this::storeCommitted,
                 availability::storeFailed);
         ClusterAffiliation affiliation = new ClusterAffiliation(identity.clusterId(), store.hasBeenMember(), this::joined);
         this.host = new CoreHost(core(recovered), self, loop, writer, transport, availability, affiliation);
         LogAppender appender = new LogAppender(host, loop, deadlines, settings, state);
-        this.applier = new EntryApplier(state, recovered, appender, waits, notifier);
-        this.parts = new HostParts(self, settings, loop, ports.times(), store, writer, transport, host, applier, appender,
-                waits, deadlines, availability, affiliation);
+        this.applier = new EntryApplier(state, recovered, appender, awaiter, notifier);
+        this.services = new SharedNodeServices(self, settings, loop, ports.times(), store, writer, transport, host, applier,
+                appender,
+                awaiter, deadlines, availability, affiliation);
 
-        this.snapshots = new NodeSnapshots(parts, executors.files(), recovered, this::stepped);
-        this.membership = new NodeMembership(parts, this::writeStatus);
-        this.founding = new FoundingHost(parts, random, this::writeStatus, this::found);
-        this.requests = new NodeRequests(parts, membership, this::status);
+        this.snapshots = new NodeSnapshots(services, executors.files(), recovered, this::stepped);
+        this.membership = new NodeMembership(services, this::writeStatus);
+        this.founding = new FoundingHost(services, random, this::writeStatus, this::found);
+        this.requests = new NodeRequests(services, membership, this::status);
         this.inbox = new LoopInbox(loop, requests::flush);
-        this.stallDetector = new DiskStallDetector(parts, this::diskChanged);
+        this.stallDetector = new DiskStallDetector(services, this::diskChanged);
         // In a later turn, after the first entry of a new leader is sent: it may have to append many waiting writes.
-        this.leaderChanges = new LeaderChangeNotifier(parts, notifier, () -> loop.execute(requests::leaderChanged));
-        this.readBarrier = new ReadBarrier(parts, requests, stallDetector, this::stepped);
+        this.leaderChanges = new LeaderChangeNotifier(services, notifier, () -> loop.execute(requests::leaderChanged));
+        this.readBarrier = new ReadBarrier(services, requests, stallDetector, this::stepped);
         this.progress = new StartProgress(host.core().lastLog(), affiliation, readBarrier);
         host.begin(applier, snapshots, this::coreStepped);
-        this.statusPublisher = new StatusPublisher(parts, snapshots, membership, founding, stallDetector, progress, identity);
-        this.stopDelay = new StopDelay(parts, this::status);
+        this.statusPublisher = new StatusPublisher(services, snapshots, membership, founding, stallDetector, progress,
+                identity);
+        this.stopDelay = new StopDelay(services, this::status);
     }
 
     private RaftCore core(Recovered from) {
@@ -128,17 +130,17 @@ final class NodeLifecycle {
 
     /** As {@link RaftNode#logMillis}. From any thread. */
     long logMillis() {
-        return status().reads(FeatureLevel.SHOWN_TIMES) ? parts.appender().clock().millis() : loop.wallClockMillis();
+        return status().reads(FeatureLevel.SHOWN_TIMES) ? services.appender().clock().millis() : loop.wallClockMillis();
     }
 
     /** As {@link RaftNode#knowsLogTime}. From any thread. */
     boolean knowsLogTime() {
-        return parts.appender().clock().knownMillis() != 0;
+        return services.appender().clock().knownMillis() != 0;
     }
 
     /** As {@link RaftNode#stops}. From any thread. */
     int stops() {
-        return parts.appender().clock().stops();
+        return services.appender().clock().stops();
     }
 
     /** From any thread. */
@@ -153,7 +155,7 @@ final class NodeLifecycle {
 
     void begin() {
         membership.begin();
-        PeerTransport.Listener peers = new PeerEventDispatcher(parts, inbox, founding, snapshots, requests, stopDelay,
+        PeerTransport.Listener peers = new PeerEventDispatcher(services, inbox, founding, snapshots, requests, stopDelay,
                 this::peersChanged, this::writeStatus);
         availability.whenDone(
                 transport.start(new PeerTransport.Local(self, identity.clusterId(), awaitsOthers(), FeatureLevel.NEWEST),
@@ -188,13 +190,13 @@ final class NodeLifecycle {
                 Membership.of(voters, settings.members()).atFeatureLevel(featureLevel));
         host.halt();
         StoreWrite write = new StoreWrite(founded.hardState(), founded.entries(), -1, clusterId, null);
-        parts.writer().write(write, () -> {
+        services.writer().write(write, () -> {
             if (!availability.takesPart()) {
                 // It is founded, and the next start continues from there.
                 return;
             }
             RaftConfigLog.LOG.founded(self.node().value(), clusterId.toString());
-            parts.affiliation().founded(clusterId);
+            services.affiliation().founded(clusterId);
             host.restart(core(founded));
             host.feed(new Input.TimePassed());
         });
@@ -230,7 +232,7 @@ final class NodeLifecycle {
         requests.failAll(reason);
         membership.halt();
         snapshots.halt(reason);
-        parts.deadlines().cancel();
+        services.deadlines().cancel();
     }
 
     /** @param timeoutMillis after which the stage fails; what is still open then is closed when the disk lets it */
@@ -238,7 +240,7 @@ final class NodeLifecycle {
         if (!availability.beginStop()) {
             return;
         }
-        stop = new OrderlyStop(parts, executors, this::leave, timeoutMillis, stopped);
+        stop = new OrderlyStop(services, executors, this::leave, timeoutMillis, stopped);
         stop.begin();
         progress.fail(new IllegalStateException("the node was stopped"));
         requests.endWaits(NodeAvailability.STOPPING);
@@ -277,7 +279,7 @@ final class NodeLifecycle {
             stop.stepped();
         }
         writeStatus();
-        parts.waits().checkConditions();
+        services.awaiter().checkConditions();
         snapshots.completeRequests();
         progress.update(applier.lastApplied(), host.core());
     }
@@ -285,7 +287,7 @@ final class NodeLifecycle {
     /** A node with a wrong state hands over the leadership, unless there is no other voter. */
     private void suspendIfStateIsWrong() {
         snapshots.compareStateIfDue();
-        Degradation obstacle = applier.obstacle();
+        DegradedStatus obstacle = applier.obstacle();
         if (obstacle == null) {
             availability.resume();
         } else {

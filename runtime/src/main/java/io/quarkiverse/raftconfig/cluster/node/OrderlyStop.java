@@ -5,8 +5,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.raft.Answer;
@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.raft.Input;
  * waits briefly for the requests in progress; it disconnects; and it closes the store, after everything that was given to it.
  * After the timeout the caller gets an error, and the rest happens when the disk lets it. Lives on the loop.
  */
-final class OrderlyStop extends NodePart {
+final class OrderlyStop extends NodeComponent {
 
     private final NodeExecutors executors;
     private final Supplier<CompletionStage<Void>> leave;
@@ -31,9 +31,9 @@ final class OrderlyStop extends NodePart {
      * @param leave ends the node's part in the cluster, and completes when it has disconnected
      * @param stopped completed when all is closed; fails after {@code timeoutMillis}
      */
-    OrderlyStop(HostParts parts, NodeExecutors executors, Supplier<CompletionStage<Void>> leave, long timeoutMillis,
+    OrderlyStop(SharedNodeServices services, NodeExecutors executors, Supplier<CompletionStage<Void>> leave, long timeoutMillis,
             CompletableFuture<Void> stopped) {
-        super(parts);
+        super(services);
         this.executors = executors;
         this.leave = leave;
         this.stopped = stopped;

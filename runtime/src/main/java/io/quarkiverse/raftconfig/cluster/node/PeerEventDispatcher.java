@@ -4,12 +4,12 @@ import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.LoopInbox;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.node.membership.FoundingHost;
 import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
@@ -28,14 +28,14 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * @param onPeers runs when a peer has connected or gone
  * @param onReason runs when there is another reason why one is not connected
  */
-record PeerEventDispatcher(HostParts parts, LoopInbox inbox, FoundingHost founding, NodeSnapshots snapshots,
+record PeerEventDispatcher(SharedNodeServices services, LoopInbox inbox, FoundingHost founding, NodeSnapshots snapshots,
         NodeRequests requests,
         StopDelay stopDelay, Runnable onPeers, Runnable onReason) implements PeerTransport.Listener {
 
     @Override
     public void received(Message message) {
-        if (parts.affiliation().listensTo(message.from())) {
-            parts.host().feed(new Input.Received(message));
+        if (services.affiliation().listensTo(message.from())) {
+            services.host().feed(new Input.Received(message));
         }
     }
 
@@ -46,16 +46,16 @@ record PeerEventDispatcher(HostParts parts, LoopInbox inbox, FoundingHost foundi
 
     @Override
     public CompletionStage<PeerResponse> requested(ReplicaId from, PeerRequest request) {
-        Degradation suspended = parts.availability().suspended();
+        DegradedStatus suspended = services.availability().suspended();
         boolean needsState = request instanceof PeerRequest.Propose || request instanceof PeerRequest.AwaitRevision;
         if (request instanceof PeerRequest.Stopping) {
             return stopDelay.answer();
-        } else if (!parts.availability().takesPart()) {
+        } else if (!services.availability().takesPart()) {
             return PeerResponse.failed(RequestFailure.NO_LEADER, "the node asked does not take part any more");
         } else if (suspended != null && needsState) {
             return PeerResponse.failed(RequestFailure.NO_LEADER, suspended.reason());
         } else if (request instanceof PeerRequest.InstallSnapshot chunk) {
-            return parts.affiliation().listensTo(from) ? snapshots.receive(from, chunk)
+            return services.affiliation().listensTo(from) ? snapshots.receive(from, chunk)
                     : PeerResponse.failed(RequestFailure.NO_LEADER, "the node asked belongs to another cluster");
         } else if (request instanceof PeerRequest.CompareState question) {
             return snapshots.answer(question);
@@ -66,14 +66,14 @@ record PeerEventDispatcher(HostParts parts, LoopInbox inbox, FoundingHost foundi
 
     @Override
     public void connected(ReplicaId peer, @Nullable ClusterId clusterId) {
-        parts.affiliation().shown(peer.node(), clusterId);
+        services.affiliation().shown(peer.node(), clusterId);
         founding.feed(new FoundingInput.Connected(peer, clusterId != null));
         onPeers.run();
     }
 
     @Override
     public void unreachable(ReplicaId peer) {
-        parts.host().feed(new Input.Unreachable(peer));
+        services.host().feed(new Input.Unreachable(peer));
         onPeers.run();
     }
 
@@ -83,10 +83,10 @@ record PeerEventDispatcher(HostParts parts, LoopInbox inbox, FoundingHost foundi
     }
 
     @Override
-    public void unreadable(ReplicaId peer, Degradation why, Throwable cause) {
+    public void unreadable(ReplicaId peer, DegradedStatus why, Throwable cause) {
         // A peer of no cluster, or of another one, has nothing that this node needs.
-        if (!parts.affiliation().isBlank(peer.node()) && parts.affiliation().listensTo(peer)) {
-            parts.availability().degrade(why, cause);
+        if (!services.affiliation().isBlank(peer.node()) && services.affiliation().listensTo(peer)) {
+            services.availability().degrade(why, cause);
         }
     }
 }

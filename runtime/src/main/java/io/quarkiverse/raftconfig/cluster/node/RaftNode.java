@@ -33,7 +33,7 @@ import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.node.trial.DownstreamNodes;
-import io.quarkiverse.raftconfig.cluster.node.trial.ParticipantHost;
+import io.quarkiverse.raftconfig.cluster.node.trial.TrialParticipantHost;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
@@ -72,7 +72,7 @@ public final class RaftNode implements MemberNode {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final MemberMessenger messenger = this::askAboutFollowers;
     private final RunningApplications applications;
-    private final ParticipantHost participant;
+    private final TrialParticipantHost participant;
     private final DownstreamNodes below;
     private volatile ConnectedFollowers followers = ConnectedFollowers.NONE;
 
@@ -97,7 +97,7 @@ public final class RaftNode implements MemberNode {
         this.below = new DownstreamNodes(messenger, this::followers, () -> status().leader(), loop.limits());
         this.applications = new RunningApplications(messenger, this::askForCheck, this::followers, loop,
                 settings.ownerCheckMillis());
-        this.participant = new ParticipantHost(status().identity().nodeId().value(), status().identity().storageId().low(),
+        this.participant = new TrialParticipantHost(status().identity().nodeId().value(), status().identity().storageId().low(),
                 loop);
         requests.memberQueries().answerForFollowers(this::answerAboutFollowers, connected -> {
             applications.connected(connected);

@@ -1,8 +1,8 @@
 package io.quarkiverse.raftconfig.cluster.node;
 
 import io.quarkiverse.raftconfig.cluster.node.host.DiskStallDetector;
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 
 /**
@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
  * That can happen after a restart, because the node may have applied entries that were durable only on other nodes. The barrier
  * is passed by a linearizable read, which is repeated whenever the node may have missed something. Lives on the loop.
  */
-final class ReadBarrier extends NodePart {
+final class ReadBarrier extends NodeComponent {
     private final NodeRequests requests;
     private final DiskStallDetector stallDetector;
     private final int electionTimeoutMillis;
@@ -22,11 +22,11 @@ final class ReadBarrier extends NodePart {
     /** Whether something may have been missed since the read in progress began: then it confirms nothing. */
     private boolean late;
 
-    ReadBarrier(HostParts parts, NodeRequests requests, DiskStallDetector stallDetector, Runnable onConfirmed) {
-        super(parts);
+    ReadBarrier(SharedNodeServices services, NodeRequests requests, DiskStallDetector stallDetector, Runnable onConfirmed) {
+        super(services);
         this.requests = requests;
         this.stallDetector = stallDetector;
-        this.electionTimeoutMillis = parts.settings().raft().electionTimeoutMillis();
+        this.electionTimeoutMillis = services.settings().raft().electionTimeoutMillis();
         this.onConfirmed = onConfirmed;
     }
 

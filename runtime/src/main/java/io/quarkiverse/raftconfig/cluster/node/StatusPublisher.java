@@ -6,12 +6,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.host.DiskStallDetector;
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.node.membership.FoundingHost;
 import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.raft.CatchUpProgress;
@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.raft.Role;
 
 /** Builds the {@link MemberStatus} on the loop after each step, and publishes it to all other threads. */
-final class StatusPublisher extends NodePart {
+final class StatusPublisher extends NodeComponent {
     private final NodeSnapshots snapshots;
     private final NodeMembership membership;
     private final FoundingHost founding;
@@ -29,10 +29,10 @@ final class StatusPublisher extends NodePart {
     private final StartProgress progress;
     private volatile MemberStatus status;
 
-    StatusPublisher(HostParts parts, NodeSnapshots snapshots, NodeMembership membership, FoundingHost founding,
+    StatusPublisher(SharedNodeServices services, NodeSnapshots snapshots, NodeMembership membership, FoundingHost founding,
             DiskStallDetector stallDetector,
             StartProgress progress, NodeIdentity identity) {
-        super(parts);
+        super(services);
         this.snapshots = snapshots;
         this.membership = membership;
         this.founding = founding;
@@ -67,13 +67,13 @@ final class StatusPublisher extends NodePart {
                 progress.hasState() ? null : waitingFor(identity));
     }
 
-    private @Nullable Degradation degradation() {
+    private @Nullable DegradedStatus degradation() {
         if (availability.degraded() != null) {
             return availability.degraded();
         } else if (availability.suspended() != null) {
             return availability.suspended();
         }
-        return stallDetector.isSilent() ? Degradation.SILENT_DISK : null;
+        return stallDetector.isSilent() ? DegradedStatus.SILENT_DISK : null;
     }
 
     private String waitingFor(NodeIdentity identity) {

@@ -6,8 +6,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
@@ -19,15 +19,15 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * Delays the stop of a node without which the cluster has no majority, until another voter connects or the timeout expires.
  * If all connected members are stopping, none of them waits.
  */
-final class StopDelay extends NodePart {
+final class StopDelay extends NodeComponent {
     private static final int CHECK_MILLIS = 100;
     private static final int ANSWER_MILLIS_MAX = 1_000;
 
     private final Supplier<MemberStatus> status;
     private volatile boolean isToStop;
 
-    StopDelay(HostParts parts, Supplier<MemberStatus> status) {
-        super(parts);
+    StopDelay(SharedNodeServices services, Supplier<MemberStatus> status) {
+        super(services);
         this.status = status;
     }
 

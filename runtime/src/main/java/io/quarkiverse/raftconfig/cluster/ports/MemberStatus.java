@@ -39,7 +39,7 @@ public record MemberStatus(NodeIdentity identity, Role role, long term, @Nullabl
         SortedMap<NodeId, CatchUpProgress> catchUp, SortedMap<NodeId, ReplicaId> connected, SortedSet<NodeId> inPlainText,
         SortedMap<NodeId, String> notConnected,
         SortedMap<ReplicaId, Long> matchIndexes, boolean hasState, boolean caughtUp, boolean stopping,
-        @Nullable Degradation degradation, @Nullable String waitingFor) implements NodeStatus {
+        @Nullable DegradedStatus degradation, @Nullable String waitingFor) implements NodeStatus {
 
     @Nullable
     public String degraded() {

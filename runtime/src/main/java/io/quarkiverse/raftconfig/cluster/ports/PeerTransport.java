@@ -135,7 +135,7 @@ public interface PeerTransport {
          * This node can't read what {@code peer} sends, now or later: it would fall behind for good, and has to stop
          * participating.
          */
-        default void unreadable(ReplicaId peer, Degradation why, Throwable cause) {
+        default void unreadable(ReplicaId peer, DegradedStatus why, Throwable cause) {
         }
     }
 

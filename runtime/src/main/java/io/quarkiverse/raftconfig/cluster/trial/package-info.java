@@ -3,11 +3,11 @@
  * belong to its host, and {@code ArchitectureTest} keeps them out.
  *
  * <pre>
- *         {@link TrialCoordinator}          on the member that has the write: which step is next, and when to give up
+ *         {@link TrialCoordinator}        on the member that has the write: which step is next, and when to give up
  *              │ Try  ↑ Tried
  *         {@link TrialParticipant}        on each node: its application, and the nodes below it
  *          /        \
- *   Participant   Participant
+ *   participant   participant
  * </pre>
  *
  * Nothing is stored before all have agreed. A node uses the new values only as long as it hears {@link FeedFrame.Try} again and

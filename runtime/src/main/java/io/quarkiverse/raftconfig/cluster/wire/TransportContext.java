@@ -6,7 +6,7 @@ import java.util.Queue;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.tls.TlsContexts;
@@ -74,7 +74,7 @@ final class TransportContext {
     void unreadable(PeerConnection connection, UnknownFormatException cause) {
         String reason = "peer " + connection.peer.node() + " has sent what this version can't read, " + cause.getMessage()
                 + ": start this node with the version that wrote it";
-        listener.unreadable(connection.peer, new Degradation(Degradation.Cause.LATER_VERSION, reason), cause);
+        listener.unreadable(connection.peer, new DegradedStatus(DegradedStatus.Cause.LATER_VERSION, reason), cause);
     }
 
     /** This node failed to process a message, for instance without enough memory. */
@@ -86,7 +86,7 @@ final class TransportContext {
             String reason = "this node fails again and again at messages of its peers, the last time at one of "
                     + connection.peer.node() + ": "
                     + (cause instanceof OutOfMemoryError ? "the process has run out of memory" : cause.toString());
-            listener.unreadable(connection.peer, new Degradation(Degradation.Cause.FAILURE, reason), cause);
+            listener.unreadable(connection.peer, new DegradedStatus(DegradedStatus.Cause.FAILURE, reason), cause);
         }
     }
 }

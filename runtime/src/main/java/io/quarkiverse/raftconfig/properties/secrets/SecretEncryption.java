@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.properties.state.NextPlanStep;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.ScopeProjection;
-import io.quarkiverse.raftconfig.properties.state.StateDecryptor;
+import io.quarkiverse.raftconfig.properties.state.StateDecrypter;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -48,7 +48,7 @@ public final class SecretEncryption {
     private final Keyring keyring;
     private final NameRules names;
     private final Supplier<Map<String, Optional<List<Integer>>>> keysOfMembers;
-    private final StateDecryptor decryptor = new StateDecryptor(this::decrypt);
+    private final StateDecrypter decrypter = new StateDecrypter(this::decrypt);
     private final Set<String> missingKeysLogged = ConcurrentHashMap.newKeySet();
     private volatile @Nullable String clearTextReasonLogged;
     private volatile Survey survey = new Survey(null, 0, Set.of());
@@ -96,12 +96,12 @@ public final class SecretEncryption {
 
     /** Returns {@code stored} in clear text, or a later state that was already decrypted. */
     public DecryptedState decrypted(PublishedState stored) {
-        return decryptor.of(stored);
+        return decrypter.of(stored);
     }
 
     /** The same in clear text; null if this node can't decrypt it. */
     public @Nullable Property clear(Property stored) {
-        return decryptor.read(stored);
+        return decrypter.read(stored);
     }
 
     /** Whether this node has the key of {@code stored}, and yet can't decrypt it. */

@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 
 /**
  * A state with secrets in clear text: for the application and for writes, never for the HTTP API. What this node can't decrypt
- * is left out, but the configuration of the application keeps its last value. {@link StateDecryptor} makes it.
+ * is left out, but the configuration of the application keeps its last value. {@link StateDecrypter} makes it.
  */
 public final class DecryptedState extends ClientVisibleState {
     public static final DecryptedState EMPTY = new DecryptedState(PublishedState.EMPTY, TreePMap.empty());

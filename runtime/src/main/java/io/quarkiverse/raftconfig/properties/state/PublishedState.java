@@ -219,7 +219,7 @@ public final class PublishedState {
     /** Whether a current or an earlier value is encrypted. */
     public boolean hasEncryptedValues() {
         return properties().values().stream().anyMatch(it -> EncryptedValue.isEncrypted(it.value()))
-                || history.newestFirst().stream().anyMatch(StateDecryptor::hasEncrypted);
+                || history.newestFirst().stream().anyMatch(StateDecrypter::hasEncrypted);
     }
 
     /**

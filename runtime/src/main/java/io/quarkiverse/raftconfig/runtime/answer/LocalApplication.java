@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 
 /**
@@ -50,7 +50,7 @@ public final class LocalApplication implements QueryableApplication {
     private final ApplicationBuild build;
     private final Node node;
     private final SecretEncryption encryption;
-    private final LiveParts parts;
+    private final LiveComponentRegistry components;
     private final Function<CheckRequest, CheckRequestEvaluator> evaluatorOf;
     private final Supplier<BuildInstances> condition;
     private final Trials trials;
@@ -75,14 +75,14 @@ public final class LocalApplication implements QueryableApplication {
      * @param workers may block
      * @param timer runs a task that does not block after a delay
      */
-    public LocalApplication(ApplicationBuild build, Node node, SecretEncryption encryption, LiveParts parts,
+    public LocalApplication(ApplicationBuild build, Node node, SecretEncryption encryption, LiveComponentRegistry components,
             Function<CheckRequest, CheckRequestEvaluator> evaluatorOf, Supplier<BuildInstances> condition, Trials trials,
             Executor workers,
             BiConsumer<Duration, Runnable> timer) {
         this.build = build;
         this.node = node;
         this.encryption = encryption;
-        this.parts = parts;
+        this.components = components;
         this.evaluatorOf = evaluatorOf;
         this.condition = condition;
         this.trials = trials;
@@ -130,7 +130,7 @@ public final class LocalApplication implements QueryableApplication {
                     new FeedResponse.Checked(List.of(), CheckResult.NONE, evaluator.describe()));
         } else if (evaluator.checkRequest().topic() == CheckRequest.Topic.USAGE) {
             return CompletableFuture
-                    .completedFuture(accepted(new CheckResult(isRecent, evaluator.resultsNow(parts.rejections()))));
+                    .completedFuture(accepted(new CheckResult(isRecent, evaluator.resultsNow(components.rejections()))));
         }
         List<CodedViolation> problems = evaluator.problemsOfValues(encryption.decrypted(node.state()));
         if (!problems.stream().allMatch(evaluator::isOfPlaceholder)) {
@@ -176,7 +176,7 @@ public final class LocalApplication implements QueryableApplication {
 
     @Override
     public CompletableFuture<List<RejectedValues>> catchUpWith(long revision) {
-        return parts.catchUpWith(revision);
+        return components.catchUpWith(revision);
     }
 
     @Override

@@ -15,11 +15,11 @@ import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
 @Singleton
 public class ReloadFailureProbe implements TrialHealthProbe {
 
-    private final LiveUpdates updates;
+    private final ReloadScheduler updates;
     private final TimeLimits limits;
     private Set<ReloadFailure> usual = Set.of();
 
-    ReloadFailureProbe(LiveUpdates updates, TimeLimits limits) {
+    ReloadFailureProbe(ReloadScheduler updates, TimeLimits limits) {
         this.updates = updates;
         this.limits = limits;
     }

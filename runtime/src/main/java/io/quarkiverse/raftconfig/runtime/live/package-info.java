@@ -1,5 +1,5 @@
 /**
- * Beans and settings of other extensions that get new values while the application runs (ADR 0098). {@link LiveUpdates} has
+ * Beans and settings of other extensions that get new values while the application runs (ADR 0098). {@link ReloadScheduler} has
  * the threads; {@link ConfigScopeContext} has the instances of the beans.
  */
 @NullMarked

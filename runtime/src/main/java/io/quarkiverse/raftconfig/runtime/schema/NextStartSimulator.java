@@ -71,7 +71,7 @@ public final class NextStartSimulator {
         List<StartupCheck> checks = checksFor(alone);
         if (checks.isEmpty() || change.value() == null
                 || checks.stream().anyMatch(
-                        it -> it.combinesValues() || it instanceof PlatformCheck || it instanceof RecordedStepCheck)) {
+                        it -> it.combinesValues() || it instanceof PlatformMappingCheck || it instanceof ExtensionStepCheck)) {
             return !checks.isEmpty();
         }
         HypotheticalState state = DecryptedState.EMPTY.after(alone);
@@ -117,18 +117,20 @@ public final class NextStartSimulator {
         List<StartupCheck> checks = new ArrayList<>();
         Stream.concat(affected.indirect().stream(), affected.revealed().stream()).map(Schema::withoutWildcards).distinct()
                 .filter(it -> !schema.declarationsOf(it).isEmpty())
-                .forEach(it -> checks.add(new DependentCheck(it, affected, dependents.inputs(it), schema, values, config)));
+                .forEach(it -> checks
+                        .add(new DependentPropertyCheck(it, affected, dependents.inputs(it), schema, values, config)));
         among(groupsByPrefix, around).forEach(it -> checks.add(new MappingCheck(it, affected, schema, config, validator)));
         among(pointsByName, around).stream().filter(affected::concern)
                 .forEach(it -> checks.add(new InjectionCheck(it, affected, config)));
-        among(platformByPrefix, around).forEach(it -> checks.add(new PlatformCheck(it, affected, dependents, config)));
+        among(platformByPrefix, around).forEach(it -> checks.add(new PlatformMappingCheck(it, affected, dependents, config)));
         affected.names().forEach(
-                name -> dependents.rulesOf(name).forEach(it -> checks.add(new ValueCheck(name, it, affected, config))));
+                name -> dependents.rulesOf(name)
+                        .forEach(it -> checks.add(new ExtensionValueCheck(name, it, affected, config))));
         affected.names().stream().filter(it -> affected.isWritten(it) && schema.isOpened(it)
                 && schema.declarationsOf(it).stream().anyMatch(place -> place.mapped() && NamePattern.isWild(place.name())))
                 .forEach(it -> checks.add(new KeyQuotingCheck(it, affected, config)));
         affected.names().stream().filter(affected::isWritten).flatMap(it -> dependents.stepsReading(it).stream()).distinct()
-                .forEach(it -> checks.add(new RecordedStepCheck(it, affected, config)));
+                .forEach(it -> checks.add(new ExtensionStepCheck(it, affected, config)));
         changes.stream().filter(it -> it.value() != null).map(Change::name).forEach(name -> settings.settingsOf(name).stream()
                 .filter(it -> it.names().contains(name)).forEach(it -> checks.add(new AliasConflictCheck(name, it.names()))));
         return checks;

@@ -92,11 +92,11 @@ public final class Schema {
 
     /** The schema that the build has added to the application; empty if there is none. */
     public static Schema of(ClassLoader application) {
-        try (InputStream text = application.getResourceAsStream(SchemaText.RESOURCE)) {
-            return SchemaText.read(text == null ? SchemaText.write(List.of(), List.of())
+        try (InputStream text = application.getResourceAsStream(SchemaTextFormat.RESOURCE)) {
+            return SchemaTextFormat.read(text == null ? SchemaTextFormat.write(List.of(), List.of())
                     : new String(text.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new UncheckedIOException("reading " + SchemaText.RESOURCE, e);
+            throw new UncheckedIOException("reading " + SchemaTextFormat.RESOURCE, e);
         }
     }
 

@@ -25,7 +25,7 @@ import io.smallrye.config.inject.ConfigProducerUtil;
  * The application's live values. Each is read when it is created, and again by {@link #update} after each change that affects
  * it. Thread-safe.
  */
-public final class LiveValues implements LivePart {
+public final class LiveValues implements LiveComponent {
     private final RaftConfigSource source;
     private final Supplier<StateWithTrial> state;
     private final SmallRyeConfig config;

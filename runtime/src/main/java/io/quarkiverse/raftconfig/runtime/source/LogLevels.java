@@ -29,14 +29,14 @@ import io.smallrye.config.SmallRyeConfig;
  * <p>
  * Replicated values don't change the level of the audit log: the configuration without them decides.
  */
-public final class LogLevels implements LivePart {
+public final class LogLevels implements LiveComponent {
     private static final String LEVEL = "level";
     /** Fixed by the build: the application has no code for lower levels, or ignores them. */
     private static final String MIN_LEVEL = "min-level";
 
     private final SmallRyeConfig config;
     private final RaftConfigSource source;
-    private final HandlerLevels handlers = new HandlerLevels(this::value);
+    private final LogHandlerLevelUpdater handlers = new LogHandlerLevelUpdater(this::value);
     private Set<String> replicated = Set.of();
     private boolean isFirst = true;
 

@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyReader.Early;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyReader.Keeping;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyReader.MayKeep;
@@ -40,7 +40,7 @@ public final class PropertyReaderFinder {
     private final Schema schema;
     private final ConfigReadTracker tracker;
     private final PropertyDependents dependents;
-    private final LiveParts parts;
+    private final LiveComponentRegistry components;
     private final HypotheticalState stateAtStart;
     private final Set<String> earlyClasses;
     private final boolean holdsNames;
@@ -57,13 +57,14 @@ public final class PropertyReaderFinder {
      * @param earlyClasses the classes of the beans that were created before the node started
      * @param holdsNames whether a reader that keeps its value holds the name: {@code live=safe}
      */
-    public PropertyReaderFinder(Schema schema, ConfigReadTracker tracker, PropertyDependents dependents, LiveParts parts,
+    public PropertyReaderFinder(Schema schema, ConfigReadTracker tracker, PropertyDependents dependents,
+            LiveComponentRegistry components,
             HypotheticalState stateAtStart,
             Set<String> earlyClasses, boolean holdsNames) {
         this.schema = schema;
         this.tracker = tracker;
         this.dependents = dependents;
-        this.parts = parts;
+        this.components = components;
         this.stateAtStart = stateAtStart;
         this.earlyClasses = earlyClasses;
         this.holdsNames = holdsNames;
@@ -137,7 +138,7 @@ public final class PropertyReaderFinder {
         boolean isOfQuarkus = schema.isOfPlatform(name);
         if (!isOfQuarkus && !tracker.names().contains(name)) {
             return List.of();
-        } else if (schema.effect(name) != ChangeEffect.LIVE && !parts.rereads(name)) {
+        } else if (schema.effect(name) != ChangeEffect.LIVE && !components.rereads(name)) {
             return keepingReadersOf(name, inCode);
         }
         // A live bean may have read a declared name, or one of Quarkus, only for another bean that was created on the way.
@@ -146,7 +147,7 @@ public final class PropertyReaderFinder {
 
     /** Empty unless a live value, bean or setting has read {@code name}. */
     private Optional<PropertyReader> liveReaderOf(String name) {
-        return !parts.rereads(name) ? Optional.empty() : Optional.of(parts.asksFor(name) ? ASKING : MADE_LIVE);
+        return !components.rereads(name) ? Optional.empty() : Optional.of(components.asksFor(name) ? ASKING : MADE_LIVE);
     }
 
     /** The places that have read {@code name} once, as far as they are known. */
@@ -183,7 +184,7 @@ public final class PropertyReaderFinder {
     }
 
     private boolean getsNewValues(String name) {
-        return schema.declarationsOf(name).stream().anyMatch(PropertyDeclaration::isMadeLive) || parts.rereads(name);
+        return schema.declarationsOf(name).stream().anyMatch(PropertyDeclaration::isMadeLive) || components.rereads(name);
     }
 
     /** Whether the application reads {@code name} so often that it probably does so at each use. */

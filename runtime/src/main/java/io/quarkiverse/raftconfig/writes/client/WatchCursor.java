@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
  *              oldest kept            newest
  * forgotten ... | 5 | 6 | 7 | 8 | 9 | 10
  *       ^           ^
- *     reset       place: next comes 7
+ *     reset       cursor: next comes 7
  * </pre>
  *
  * So a slow reader uses no memory. If the history no longer has the next revision, the reader gets a reset. Not thread-safe,

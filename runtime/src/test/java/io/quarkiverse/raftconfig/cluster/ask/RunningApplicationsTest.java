@@ -394,13 +394,13 @@ class RunningApplicationsTest implements ConnectedFollowers {
     }
 
     @Override
-    public CompletionStage<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
-        asked.add(question.build());
+    public CompletionStage<FeedResponse> ask(FeedRequest.Check request, long timeoutMillis) {
+        asked.add(request.build());
         if (!answers) {
             return new CompletableFuture<>();
         }
         return CompletableFuture
-                .completedFuture(new FeedResponse.Checked(rejected.getOrDefault(question.build(), List.of()).stream()
+                .completedFuture(new FeedResponse.Checked(rejected.getOrDefault(request.build(), List.of()).stream()
                         .map(it -> ReasonCode.INVALID_VALUE.of("must be a number").at(it)).toList()));
     }
 }

@@ -7,7 +7,7 @@ import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.raft.Message;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
@@ -76,7 +76,7 @@ class CaughtUpTest {
         for (int i = 0; i < 200; i++) {
             cluster.get(cluster.put(cluster.leader(), "a", "missed" + i));
         }
-        cluster.await(() -> Degradation.SILENT_DISK.equals(cluster.node(hanging).status().degradation()));
+        cluster.await(() -> DegradedStatus.SILENT_DISK.equals(cluster.node(hanging).status().degradation()));
         assertThat(cluster.value(hanging, "a")).isNotEqualTo("missed199");
 
         // when it answers, and no entries come, then it has not caught up

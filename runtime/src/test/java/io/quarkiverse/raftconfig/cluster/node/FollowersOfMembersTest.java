@@ -121,8 +121,8 @@ class FollowersOfMembersTest {
             }
 
             @Override
-            public CompletionStage<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
-                asked.add(question.build());
+            public CompletionStage<FeedResponse> ask(FeedRequest.Check request, long timeoutMillis) {
+                asked.add(request.build());
                 return new CompletableFuture<>();
             }
         });
@@ -191,8 +191,8 @@ class FollowersOfMembersTest {
         }
 
         @Override
-        public CompletionStage<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
-            asked.add(question.build());
+        public CompletionStage<FeedResponse> ask(FeedRequest.Check request, long timeoutMillis) {
+            asked.add(request.build());
             return CompletableFuture
                     .completedFuture(
                             new FeedResponse.Checked(List.of(ReasonCode.UNSPECIFIED.of("is asked as a follower").at("limit"))));

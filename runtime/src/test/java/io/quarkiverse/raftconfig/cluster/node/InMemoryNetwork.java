@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
@@ -98,7 +98,8 @@ public final class InMemoryNetwork {
         Endpoint receiver = Objects.requireNonNull(endpoints.get(at));
         Endpoint sender = Objects.requireNonNull(endpoints.get(from));
         receiver.onLoop(
-                () -> receiver.listener().unreadable(sender.self(), new Degradation(Degradation.Cause.LATER_VERSION, reason),
+                () -> receiver.listener().unreadable(sender.self(),
+                        new DegradedStatus(DegradedStatus.Cause.LATER_VERSION, reason),
                         new IllegalStateException(reason)));
     }
 

@@ -37,8 +37,8 @@ public final class Insides {
 
     private static Backlog backlog(RaftNode node) {
         NodeRequests requests = node.lifecycle().requests;
-        CoreHost host = node.lifecycle().parts.host();
-        LogAppender appender = node.lifecycle().parts.appender();
+        CoreHost host = node.lifecycle().services.host();
+        LogAppender appender = node.lifecycle().services.appender();
         return new Backlog(requests.openCalls(), requests.forgottenReads(), requests.openAsLeader(), host.awaitedAnswers(),
                 host.core().pendingReads(), appender.proposed(), appender.awaitsOutcomeUpTo(host.core().lastLog().index()),
                 appender.claimsForNothing());
@@ -58,7 +58,7 @@ public final class Insides {
                 && backlog.answers() <= backlog.readsInCore() + backlog.proposed() + HANDOVER_AND_CHANGE
                 && backlog.readsForgotten() == 0
                 && !backlog.claimsForNothing();
-        return bounded ? InFlightCounts.fault(node.lifecycle().parts.host().core(), settings) : backlog.toString();
+        return bounded ? InFlightCounts.fault(node.lifecycle().services.host().core(), settings) : backlog.toString();
     }
 
     /** What waits, for people. */
@@ -74,7 +74,7 @@ public final class Insides {
 
     /** Whether the disk has answered all that was given to it. */
     public static boolean isDiskIdle(RaftNode node) {
-        return node.lifecycle().parts.writer().waitingSinceMillis() == Long.MAX_VALUE;
+        return node.lifecycle().services.writer().waitingSinceMillis() == Long.MAX_VALUE;
     }
 
     /** Whether no request waits, and nothing is left of earlier ones. */

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -57,7 +57,7 @@ class StateCheckTest {
 
         // when it comes back, then it reports why it serves no requests
         cluster.start(odd);
-        cluster.await(() -> Degradation.OTHER_STATE.equals(cluster.node(odd).status().degradation()));
+        cluster.await(() -> DegradedStatus.OTHER_STATE.equals(cluster.node(odd).status().degradation()));
         assertThat(cluster.failure(cluster.node(odd).readLinearizable(1_000))).isEqualTo(RequestFailure.NO_LEADER);
 
         // and is well as soon as one does

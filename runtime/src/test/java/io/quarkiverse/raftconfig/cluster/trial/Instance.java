@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.StateDecryptor;
+import io.quarkiverse.raftconfig.properties.state.StateDecrypter;
 import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
 
 /** One process after another, each with a node and an application. */
@@ -42,7 +42,7 @@ final class Instance {
     private long lastArrivalMillis;
     TrialParticipant participant;
     private TrialOverlay view;
-    private StateDecryptor decryptor;
+    private StateDecrypter decrypter;
     @Nullable
     Experiment tries;
 
@@ -53,7 +53,7 @@ final class Instance {
         this.source = source;
         this.participant = new TrialParticipant(new LocalInstance(name, build, 0), names -> true, TimeLimits.PRODUCTION);
         this.view = new TrialOverlay();
-        this.decryptor = new StateDecryptor(encrypted -> null);
+        this.decrypter = new StateDecrypter(encrypted -> null);
     }
 
     void start() {
@@ -64,7 +64,7 @@ final class Instance {
         participant = new TrialParticipant(new LocalInstance(name, build, world.random.nextLong()), names -> true,
                 TimeLimits.PRODUCTION);
         view = new TrialOverlay();
-        decryptor = new StateDecryptor(encrypted -> null);
+        decrypter = new StateDecrypter(encrypted -> null);
         tries = null;
         applied = world.states.size() - 1;
         connect();
@@ -191,18 +191,18 @@ final class Instance {
         FeedFrame.Try now = participant.tries();
         if (now == null) {
             tries = null;
-            view.end(decryptor.of(state()));
+            view.end(decrypter.of(state()));
         } else if (tries == null) {
             Experiment experiment = world.experiments.get((int) now.trial());
             tries = experiment;
-            view.begin(List.of(experiment.change), now.revision(), decryptor.of(state()));
+            view.begin(List.of(experiment.change), now.revision(), decrypter.of(state()));
             experiment.isUsedBy(this);
         }
     }
 
     private void check() {
         PublishedState stored = state();
-        Property shown = view.of(decryptor.of(stored)).find(World.NAME);
+        Property shown = view.of(decrypter.of(stored)).find(World.NAME);
         String value = shown == null ? null : shown.value();
         if (Objects.equals(value, World.valueIn(stored))) {
             return;

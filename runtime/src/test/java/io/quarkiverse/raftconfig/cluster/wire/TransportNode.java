@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
@@ -215,7 +215,7 @@ class TransportNode implements PeerTransport.Listener, AutoCloseable {
     }
 
     @Override
-    public void unreadable(ReplicaId peer, Degradation why, Throwable cause) {
+    public void unreadable(ReplicaId peer, DegradedStatus why, Throwable cause) {
         unreadable.add(why.reason());
     }
 

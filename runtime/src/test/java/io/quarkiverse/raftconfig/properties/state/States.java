@@ -13,7 +13,7 @@ public final class States {
 
     /** Returns the same object while the state is the same, as on a node. */
     public static Supplier<StateWithTrial> seenIn(ConfigState state) {
-        StateDecryptor decryptor = new StateDecryptor(encrypted -> null);
-        return () -> decryptor.of(state.published()).seen();
+        StateDecrypter decrypter = new StateDecrypter(encrypted -> null);
+        return () -> decrypter.of(state.published()).seen();
     }
 }

@@ -141,7 +141,7 @@ class DeclaredSettingsTest {
         all.add(setting("bank.Api", "timeout", ALL_TIMEOUTS).with(DeclarationTrait.DEFAULT));
         all.add(setting("Pool", "size", POOL));
         return new NameRules(protectedNames, NameRules.SECRET, listed, listed,
-                SchemaText.read(SchemaText.write(List.of(), all)).declaredNames(InternalNames::propertyOf, null));
+                SchemaTextFormat.read(SchemaTextFormat.write(List.of(), all)).declaredNames(InternalNames::propertyOf, null));
     }
 
     private static PropertyDeclaration setting(String owner, String member, String name) {

@@ -219,7 +219,7 @@ class DeclaredValueValidatorTest {
         // given a mapping with one property
         PropertyDeclaration code = mapped("m.code", ValueType.of("java.lang.String"), "code");
         PropertyDeclaration beside = injected("m.beside", ValueType.of("int"), false);
-        Schema schema = SchemaText.read(SchemaText.write(List.of(new MappingRoot("m", Places.class.getName())),
+        Schema schema = SchemaTextFormat.read(SchemaTextFormat.write(List.of(new MappingRoot("m", Places.class.getName())),
                 List.of(code, beside)));
 
         // then another name below it is refused, unless the application does not look for such
@@ -239,7 +239,7 @@ class DeclaredValueValidatorTest {
     }
 
     private static DeclaredValueValidator values(PropertyDeclaration... declarations) {
-        return values(SchemaText.read(SchemaText.write(Set.of(), Arrays.asList(declarations))), CONFIG);
+        return values(SchemaTextFormat.read(SchemaTextFormat.write(Set.of(), Arrays.asList(declarations))), CONFIG);
     }
 
     private static DeclaredValueValidator values(Schema schema, SmallRyeConfig config) {

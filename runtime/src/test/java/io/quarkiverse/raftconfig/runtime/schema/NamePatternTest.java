@@ -49,7 +49,7 @@ class NamePatternTest {
     }
 
     private static Schema schema(String declared, boolean mapped) {
-        return SchemaText.read(SchemaText.write(List.of(), List.of(
+        return SchemaTextFormat.read(SchemaTextFormat.write(List.of(), List.of(
                 new PropertyDeclaration(declared, ValueType.of("int"), false, false, "acme.Shop", "member", mapped, null,
                         List.of()))));
     }

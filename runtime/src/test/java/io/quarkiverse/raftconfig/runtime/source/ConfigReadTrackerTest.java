@@ -29,9 +29,10 @@ class ConfigReadTrackerTest {
     private final NameRules names = new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of("rate.*"), List.of("rate.*"));
     private final Schema schema = Schema.of(getClass().getClassLoader());
     private final PropertyDependents dependents = new PropertyDependents(schema, config, source, tracker, List::of);
-    private final LiveParts parts = new LiveParts(DecryptedState.EMPTY::seen, List.of(), Runnable::run);
+    private final LiveComponentRegistry components = new LiveComponentRegistry(DecryptedState.EMPTY::seen, List.of(),
+            Runnable::run);
     private final PropertyUsageAnalyzer usageAnalyzer = new PropertyUsageAnalyzer(schema, tracker, dependents,
-            new PropertyReaderFinder(schema, tracker, dependents, parts, DecryptedState.EMPTY.after(List.of()), Set.of(),
+            new PropertyReaderFinder(schema, tracker, dependents, components, DecryptedState.EMPTY.after(List.of()), Set.of(),
                     false),
             names, config.getProfiles());
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.StateDecryptor;
+import io.quarkiverse.raftconfig.properties.state.StateDecrypter;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -26,7 +26,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 class TrialOverlayTest {
     private final ConfigState state = new ConfigState();
     private final TrialOverlay tried = new TrialOverlay();
-    private final StateDecryptor decryptor = new StateDecryptor(encrypted -> null);
+    private final StateDecrypter decrypter = new StateDecrypter(encrypted -> null);
     private long index;
     private final RaftConfigSource source = new RaftConfigSource(this::seen, name -> false, name -> false,
             new CollectionSyntax(name -> name.endsWith("map"), "mapped.map"::equals, name -> false), 270, true, Runnable::run);
@@ -52,7 +52,7 @@ class TrialOverlayTest {
         if (index == 0) {
             write(put("price", "1"), put("tags[0]", "a"), put("tags[1]", "b"), put("map.x", "1"));
         }
-        return tried.of(decryptor.of(state.published()));
+        return tried.of(decrypter.of(state.published()));
     }
 
     private void write(Change... changes) {
@@ -67,12 +67,12 @@ class TrialOverlayTest {
     }
 
     private void begin(Change... changes) {
-        tried.begin(List.of(changes), state.published().revision(), decryptor.of(state.published()));
+        tried.begin(List.of(changes), state.published().revision(), decrypter.of(state.published()));
         follow();
     }
 
     private void end() {
-        tried.end(decryptor.of(state.published()));
+        tried.end(decrypter.of(state.published()));
         follow();
     }
 

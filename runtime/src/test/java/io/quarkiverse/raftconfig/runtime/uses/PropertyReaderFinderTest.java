@@ -21,12 +21,12 @@ import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.SchemaText;
+import io.quarkiverse.raftconfig.runtime.schema.SchemaTextFormat;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -138,7 +138,7 @@ class PropertyReaderFinderTest {
         private final OutdatedValueFinder outdatedValueFinder;
 
         Application(boolean holdsNames, PropertyDeclaration... declared) {
-            Schema schema = SchemaText.read(SchemaText.write(List.of(), List.of(declared)));
+            Schema schema = SchemaTextFormat.read(SchemaTextFormat.write(List.of(), List.of(declared)));
             ConfigReadTracker tracker = new ConfigReadTracker();
             RaftConfigSource source = new RaftConfigSource(DecryptedState.EMPTY::seen, name -> false, name -> false,
                     new CollectionSyntax(name -> false, name -> false, name -> false), 270, true, Runnable::run);
@@ -146,7 +146,7 @@ class PropertyReaderFinderTest {
                     .withDefaultValues(Map.of("banner", "${sign:none}", "quarkus.log.level", "${verbosity:INFO}")).build();
             PropertyDependents dependents = new PropertyDependents(schema, config, source, tracker, List::of);
             readers = new PropertyReaderFinder(schema, tracker, dependents,
-                    new LiveParts(DecryptedState.EMPTY::seen, List.of(), Runnable::run),
+                    new LiveComponentRegistry(DecryptedState.EMPTY::seen, List.of(), Runnable::run),
                     EMPTY, Set.of("Filter"), holdsNames);
             usageAnalyzer = new PropertyUsageAnalyzer(schema, tracker, dependents, readers,
                     new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of(), List.of()), List.of());

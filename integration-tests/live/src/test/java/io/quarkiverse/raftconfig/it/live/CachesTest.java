@@ -13,7 +13,7 @@ import jakarta.inject.Inject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
+import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
 import io.quarkus.cache.Cache;
 import io.quarkus.cache.CacheName;
 import io.quarkus.cache.CaffeineCache;
@@ -27,7 +27,7 @@ class CachesTest {
     @CacheName("prices")
     Cache prices;
     @Inject
-    LiveUpdates updates;
+    ReloadScheduler updates;
 
     @AfterEach
     void removeValues() {

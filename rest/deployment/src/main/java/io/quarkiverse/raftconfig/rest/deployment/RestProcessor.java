@@ -12,7 +12,7 @@ import org.jboss.jandex.Index;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.deployment.NodeCompleteBuildItem;
+import io.quarkiverse.raftconfig.deployment.NodeConfiguredBuildItem;
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
 import io.quarkiverse.raftconfig.rest.ApiResource;
 import io.quarkiverse.raftconfig.rest.RequestFilter;
@@ -137,7 +137,7 @@ public final class RestProcessor {
     /** The filter runs after Quarkus has checked credentials, and before Quarkus REST and the size limit of the HTTP server. */
     @BuildStep
     @Record(ExecutionTime.RUNTIME_INIT)
-    @Consume(NodeCompleteBuildItem.class)
+    @Consume(NodeConfiguredBuildItem.class)
     void requestFilter(RaftConfigBuildTimeConfig config, LaunchModeBuildItem launchMode, RestRecorder recorder,
             HttpRootPathBuildItem root, ResteasyReactiveDeploymentInfoBuildItem rest, ApplicationResultBuildItem application,
             BuildProducer<RouteBuildItem> routes) {

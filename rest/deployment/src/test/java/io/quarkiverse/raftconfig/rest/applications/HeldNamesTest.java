@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkus.arc.All;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.runtime.StartupEvent;
@@ -67,7 +67,7 @@ class HeldNamesTest {
     @Inject
     ConfigStore store;
     @Inject
-    LiveParts parts;
+    LiveComponentRegistry components;
     @Inject
     Scanner scanner;
     @Inject
@@ -112,7 +112,7 @@ class HeldNamesTest {
     @AfterEach
     void deployedValues() {
         store.rollback(0, "", WriteOptions.DEFAULTS);
-        parts.catchUp().join();
+        components.catchUp().join();
     }
 
     @Test
@@ -324,7 +324,7 @@ class HeldNamesTest {
 
     private JsonPath put(String name, String value) {
         JsonPath response = send(name, value, false);
-        parts.catchUp().join();
+        components.catchUp().join();
         return response;
     }
 

@@ -62,7 +62,7 @@ import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.rest.access.Logins;
 import io.quarkiverse.raftconfig.rest.imports.Imports;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkus.builder.Version;
 import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.runtime.StartupEvent;
@@ -101,7 +101,7 @@ class NamedApplicationTest {
     @Inject
     ConfigStore store;
     @Inject
-    LiveParts parts;
+    LiveComponentRegistry components;
     @Inject
     Config config;
     @Inject
@@ -516,7 +516,7 @@ class NamedApplicationTest {
     }
 
     private void catchUp() {
-        parts.catchUp().join();
+        components.catchUp().join();
     }
 
     private ValidatableResponse put(String name, String value) {

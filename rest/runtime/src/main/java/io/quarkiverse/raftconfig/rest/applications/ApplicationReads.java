@@ -39,13 +39,13 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 public record ApplicationReads(Node node, NameRules names) {
     public Uni<ResponseBuilder> schema(ApiCall call, String application) {
         ApplicationBuild build = build(call, application);
-        return ask(build, CheckRequest.of(CheckRequest.Topic.SCHEMA, 0, List.of())).map(reply -> {
-            if (reply.description() == null) {
+        return ask(build, CheckRequest.of(CheckRequest.Topic.SCHEMA, 0, List.of())).map(response -> {
+            if (response.description() == null) {
                 throw noAnswer(build);
             }
-            ObjectNode view = SchemaReads.view(build.schema(), reply.description()).put("build", build.id());
-            if (reply.description().deployed() != null) {
-                addDeployed(view.putArray("deployed"), reply.description().deployed(), build);
+            ObjectNode view = SchemaReads.view(build.schema(), response.description()).put("build", build.id());
+            if (response.description().deployed() != null) {
+                addDeployed(view.putArray("deployed"), response.description().deployed(), build);
             }
             return Responses.ok(view);
         });
@@ -78,8 +78,8 @@ public record ApplicationReads(Node node, NameRules names) {
                             && ParsedName.of(it.name()).withoutProfile().startsWith(prefix))
                     .filter(it -> rights.mayRead(it.name())).limit(limit + 1L).toList();
             List<Property> page = found.subList(0, Math.min(found.size(), limit));
-            return ask(build, CheckRequest.ofUsage(state.revision(), page.stream().map(Property::name))).map(reply -> {
-                ObjectNode view = view(build, state.revision(), page, reply.checkResult());
+            return ask(build, CheckRequest.ofUsage(state.revision(), page.stream().map(Property::name))).map(response -> {
+                ObjectNode view = view(build, state.revision(), page, response.checkResult());
                 return Responses.ok(found.size() <= limit ? view
                         : view.put("next", new PageCursor(state.revision(), page.get(limit - 1).name()).toString()));
             });
@@ -121,9 +121,9 @@ public record ApplicationReads(Node node, NameRules names) {
     }
 
     private Uni<FeedResponse.Checked> ask(ApplicationBuild build, CheckRequest checkRequest) {
-        FeedRequest.Check question = new FeedRequest.Check(build, checkRequest.values(), checkRequest);
+        FeedRequest.Check request = new FeedRequest.Check(build, checkRequest.values(), checkRequest);
         long timeoutMillis = node.limits().request().toMillis();
-        return Responses.onWorker(() -> MembershipOperations.requireMember(node).applications().ask(question, timeoutMillis))
+        return Responses.onWorker(() -> MembershipOperations.requireMember(node).applications().ask(request, timeoutMillis))
                 .map(response -> {
                     if (response instanceof FeedResponse.Checked checked) {
                         return checked;

@@ -14,7 +14,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
@@ -34,7 +34,7 @@ import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
@@ -46,21 +46,22 @@ public final class StatusReads {
     private final Node node;
     private final Schema schema;
     private final OutdatedValueFinder outdatedValueFinder;
-    private final LiveParts parts;
+    private final LiveComponentRegistry components;
     private final SecretEncryption encryption;
     private final long stateBytesMax;
     private final ExtensionVersion version;
     private final DiskSpace disk;
     private final ConsoleSettings settings;
 
-    public StatusReads(Node node, Schema schema, OutdatedValueFinder outdatedValueFinder, LiveParts parts, ConfigClient client,
+    public StatusReads(Node node, Schema schema, OutdatedValueFinder outdatedValueFinder, LiveComponentRegistry components,
+            ConfigClient client,
             ExtensionVersion version,
             DiskSpace disk, ConsoleSettings settings) {
         this.node = node;
         this.schema = schema;
         this.encryption = client.validator().encryption();
         this.outdatedValueFinder = outdatedValueFinder;
-        this.parts = parts;
+        this.components = components;
         this.stateBytesMax = client.validator().limits().store().bytes();
         this.version = version;
         this.disk = disk;
@@ -113,7 +114,7 @@ public final class StatusReads {
                 .putNull("wayOut")
                 .put("place", MembershipStatus.BLANK.name())
                 .put("waitingFor", status.waitingFor());
-        parts.rejections().stream().map(RejectedValues::description).forEach(view.putArray("stale")::add);
+        components.rejections().stream().map(RejectedValues::description).forEach(view.putArray("stale")::add);
         if (settings.startupValues() != null) {
             view.put("startupValues", settings.startupValues());
         }
@@ -169,7 +170,7 @@ public final class StatusReads {
 
     /** What an operator can do if this node does not participate or serve requests; null if it does both. */
     static @Nullable String wayOut(MemberStatus status) {
-        Degradation degradation = status.degradation();
+        DegradedStatus degradation = status.degradation();
         return degradation == null ? wayBack(status.membershipStatus()) : switch (degradation.cause()) {
             case SILENT_DISK ->
                 "check the disk: it is overloaded or about to fail. When it responds again, this node participates again";

@@ -24,7 +24,7 @@ import io.vertx.ext.web.RoutingContext;
 @Singleton
 public final class Responses {
     private final Node node;
-    private final LargeResponses large;
+    private final LargeResponseSender large;
     private volatile DateHeader lastDate = new DateHeader(-1, "");
 
     private record DateHeader(long second, String text) {
@@ -32,7 +32,7 @@ public final class Responses {
 
     public Responses(Node node, StreamIntervals intervals) {
         this.node = node;
-        this.large = new LargeResponses(this::withHeaders, intervals);
+        this.large = new LargeResponseSender(this::withHeaders, intervals);
     }
 
     public static ResponseBuilder ok(ObjectNode view) {

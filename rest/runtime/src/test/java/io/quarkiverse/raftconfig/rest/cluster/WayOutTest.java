@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
-import io.quarkiverse.raftconfig.cluster.ports.Degradation.Cause;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus.Cause;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.raft.Membership;
@@ -30,23 +30,24 @@ class WayOutTest {
 
     @Test
     void aDifferentStateNeedsNoRestart() {
-        assertThat(StatusReads.wayOut(degraded(Degradation.OTHER_STATE))).startsWith("wait until a snapshot")
+        assertThat(StatusReads.wayOut(degraded(DegradedStatus.OTHER_STATE))).startsWith("wait until a snapshot")
                 .doesNotContain("restart");
     }
 
     @Test
     void dataOfALaterVersionNeedsThatVersion() {
-        assertThat(StatusReads.wayOut(degraded(Degradation.unreadable(7)))).startsWith("restart this node with the version");
+        assertThat(StatusReads.wayOut(degraded(DegradedStatus.unreadable(7)))).startsWith("restart this node with the version");
     }
 
     @Test
     void aSilentDiskMayRecoverAndOtherProblemsNeedARestart() {
-        assertThat(StatusReads.wayOut(degraded(Degradation.SILENT_DISK))).startsWith("check the disk");
-        assertThat(StatusReads.wayOut(degraded(new Degradation(Cause.FAILURE, "a phrase, such as: this version can't read"))))
+        assertThat(StatusReads.wayOut(degraded(DegradedStatus.SILENT_DISK))).startsWith("check the disk");
+        assertThat(
+                StatusReads.wayOut(degraded(new DegradedStatus(Cause.FAILURE, "a phrase, such as: this version can't read"))))
                 .contains("restart this process");
     }
 
-    private static MemberStatus degraded(@Nullable Degradation reason) {
+    private static MemberStatus degraded(@Nullable DegradedStatus reason) {
         Membership membership = new Membership(new TreeSet<>(List.of(A)), new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
         return new MemberStatus(new NodeIdentity(A.node(), A.storage(), null), Role.FOLLOWER, 1, null, 4, 4, 4, 0, 0, 0,
                 membership,

@@ -70,7 +70,7 @@ final class FeedServer implements ConnectedFollowers {
     private volatile SortedSet<ApplicationBuild> builds = Collections.emptySortedSet();
     private volatile SortedMap<ApplicationBuild, BuildConstraints> buildConstraints = Collections.emptySortedMap();
 
-    private record Asked(FeedRequest.Check question, long deadlineMillis, CompletableFuture<FeedResponse> answer) {
+    private record Asked(FeedRequest.Check request, long deadlineMillis, CompletableFuture<FeedResponse> answer) {
     }
 
     /**
@@ -253,12 +253,12 @@ final class FeedServer implements ConnectedFollowers {
     }
 
     @Override
-    public CompletionStage<FeedResponse> ask(FeedRequest.Check question, long timeoutMillis) {
+    public CompletionStage<FeedResponse> ask(FeedRequest.Check request, long timeoutMillis) {
         if (stopped) {
-            return ConnectedFollowers.NONE.ask(question, timeoutMillis);
+            return ConnectedFollowers.NONE.ask(request, timeoutMillis);
         }
         CompletableFuture<FeedResponse> answer = new CompletableFuture<>();
-        loop.execute(() -> ask(new Asked(question, loop.nowMillis() + timeoutMillis, answer)));
+        loop.execute(() -> ask(new Asked(request, loop.nowMillis() + timeoutMillis, answer)));
         return answer;
     }
 
@@ -266,7 +266,7 @@ final class FeedServer implements ConnectedFollowers {
         long leftMillis = pending.deadlineMillis - loop.nowMillis();
         long id = ++lastQuestion;
         ReturnAddress returnAddress = new ReturnAddress(
-                leftMillis > 0 ? feedProtocol.ask(id, leftMillis, pending.question) : ReturnAddress.OWN, id);
+                leftMillis > 0 ? feedProtocol.ask(id, leftMillis, pending.request) : ReturnAddress.OWN, id);
         FeedLink link = links.get(returnAddress.link());
         if (link == null) {
             pending.answer.complete(QueryableApplication.NOT_CHECKED);

@@ -33,8 +33,8 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.host.ListenerNotifier;
 import io.quarkiverse.raftconfig.cluster.node.host.RequestDeadlines;
 import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
-import io.quarkiverse.raftconfig.cluster.node.host.StateWaits;
-import io.quarkiverse.raftconfig.cluster.node.trial.ParticipantHost;
+import io.quarkiverse.raftconfig.cluster.node.host.StateAwaiter;
+import io.quarkiverse.raftconfig.cluster.node.trial.TrialParticipantHost;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
@@ -80,10 +80,10 @@ public final class FollowerNode implements Node {
     private final FollowerLog log;
     private final ListenerNotifier notifier;
     private final RequestDeadlines deadlines;
-    private final StateWaits waits;
+    private final StateAwaiter awaiter;
     private final ReschedulableTimer wake;
     private final FeedRequestSender requests;
-    private final ParticipantHost participant;
+    private final TrialParticipantHost participant;
     private final CompletableFuture<Void> firstState = new CompletableFuture<>();
     private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
     private final CompletableFuture<Void> connected = new CompletableFuture<>();
@@ -135,10 +135,10 @@ public final class FollowerNode implements Node {
         this.sources = new SourceConnections(loop, ports.transport(), this::step, this::asked);
         this.log = new FollowerLog(self.value(), sources);
         this.requests = new FeedRequestSender(loop, this::step);
-        this.participant = new ParticipantHost(self.value(), unaffiliated.storageId().low(), loop);
+        this.participant = new TrialParticipantHost(self.value(), unaffiliated.storageId().low(), loop);
         this.notifier = new ListenerNotifier(ports.executors().notifier(), self);
         this.deadlines = new RequestDeadlines(loop);
-        this.waits = new StateWaits(deadlines);
+        this.awaiter = new StateAwaiter(deadlines);
         this.wake = new ReschedulableTimer(loop, () -> step(new FollowInput.TimePassed()));
     }
 
@@ -294,7 +294,7 @@ public final class FollowerNode implements Node {
         PublishedState before = state();
         PublishedState state = now.state();
         feedStatus = now;
-        waits.published(state.lastApplied(), state.revision());
+        awaiter.published(state.lastApplied(), state.revision());
         // The holder of a token also gets the numbers of revisions that have nothing for it.
         if (isFirst || !state.isUnchangedSince(before.revision()) || before.repairs() != state.repairs()) {
             notifier.stateChanged(before, state);
@@ -421,7 +421,7 @@ public final class FollowerNode implements Node {
     @Override
     public CompletionStage<PublishedState> awaitRevision(long revision, long timeoutMillis) {
         return CompletableFuture.completedFuture(loop.nowMillis() + timeoutMillis)
-                .thenComposeAsync(deadlineMillis -> waits.untilRevision(revision, deadlineMillis), loop::execute)
+                .thenComposeAsync(deadlineMillis -> awaiter.untilRevision(revision, deadlineMillis), loop::execute)
                 .thenApply(reason -> {
                     if (reason != null) {
                         throw new RequestFailedException(RequestFailure.NO_LEADER,
@@ -507,7 +507,7 @@ public final class FollowerNode implements Node {
             wake.cancel();
             server.stop();
             requests.stop(STOPPED);
-            waits.endAll(STOPPED);
+            awaiter.endAll(STOPPED);
             FeedStatus last = feedStatus;
             if (last != null && followerProtocol != null) {
                 ports.keeper().stop(last);

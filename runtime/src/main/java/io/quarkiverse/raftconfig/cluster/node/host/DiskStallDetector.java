@@ -6,16 +6,16 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
  * Logs and reports a disk that has not answered for an election timeout. The core then stops leading, and does not campaign.
  * For a disk that fails, see {@link NodeAvailability#storeFailed}. Lives on the loop.
  */
-public final class DiskStallDetector extends NodePart {
+public final class DiskStallDetector extends NodeComponent {
     private final long patienceMillis;
     private final Runnable onChange;
     private final ReschedulableTimer timer;
     private boolean silent;
     private boolean over;
 
-    public DiskStallDetector(HostParts parts, Runnable onChange) {
-        super(parts);
-        this.patienceMillis = parts.settings().raft().electionTimeoutMillis();
+    public DiskStallDetector(SharedNodeServices services, Runnable onChange) {
+        super(services);
+        this.patienceMillis = services.settings().raft().electionTimeoutMillis();
         this.onChange = onChange;
         this.timer = new ReschedulableTimer(loop, this::checkDisk);
     }

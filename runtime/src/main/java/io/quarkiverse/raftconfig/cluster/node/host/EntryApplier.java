@@ -5,7 +5,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -26,12 +26,12 @@ public final class EntryApplier {
 
     private final ConfigState state;
     private final LogAppender appender;
-    private final StateWaits waits;
+    private final StateAwaiter awaiter;
     private final ListenerNotifier notifier;
 
     private Position lastApplied;
     private long appliedBytes;
-    private @Nullable Degradation obstacle;
+    private @Nullable DegradedStatus obstacle;
     private boolean awaitsState;
     /** Of the state after each of the last entries, by index. */
     private final long[] hashes = new long[HASHES_KEPT];
@@ -45,11 +45,11 @@ public final class EntryApplier {
      *
      * @param state has applied the snapshot of {@code recovered}, and nothing more
      */
-    public EntryApplier(ConfigState state, Recovered recovered, LogAppender appender, StateWaits waits,
+    public EntryApplier(ConfigState state, Recovered recovered, LogAppender appender, StateAwaiter awaiter,
             ListenerNotifier notifier) {
         this.state = state;
         this.appender = appender;
-        this.waits = waits;
+        this.awaiter = awaiter;
         this.notifier = notifier;
         this.lastApplied = recovered.snapshot().last();
         this.firstHash = lastApplied.index();
@@ -60,7 +60,7 @@ public final class EntryApplier {
             }
         }
         state.publish();
-        waits.published(lastApplied.index(), published().revision());
+        awaiter.published(lastApplied.index(), published().revision());
         appender.seeTime();
     }
 
@@ -107,7 +107,7 @@ public final class EntryApplier {
             appender.applied(applied.position, applied.outcome);
         }
         appender.passed(lastApplied);
-        waits.published(lastApplied.index(), published().revision());
+        awaiter.published(lastApplied.index(), published().revision());
         if (before.revision() != published().revision()) {
             notifier.stateChanged(before, published());
         }
@@ -132,7 +132,7 @@ public final class EntryApplier {
         firstHash = lastApplied.index();
         noteHash(firstHash);
         appender.passedUnseen(lastApplied.index());
-        waits.published(lastApplied.index(), published().revision());
+        awaiter.published(lastApplied.index(), published().revision());
         if (before.revision() != published().revision() || before.repairs() != published().repairs()) {
             notifier.stateChanged(before, published());
         }
@@ -140,12 +140,12 @@ public final class EntryApplier {
 
     /** Why no entry after {@link #lastApplied} is applied; null if all that were committed are. */
     @Nullable
-    public Degradation obstacle() {
+    public DegradedStatus obstacle() {
         return obstacle;
     }
 
     /** The state is not the committed one: no entry is applied until the state of a snapshot replaces it. */
-    public void stop(Degradation why) {
+    public void stop(DegradedStatus why) {
         if (obstacle == null) {
             obstacle = why;
             awaitsState = true;
@@ -175,7 +175,7 @@ public final class EntryApplier {
         try {
             applyOne(entry, outcomes);
         } catch (MalformedStateException e) {
-            obstacle = Degradation.unreadable(entry.index());
+            obstacle = DegradedStatus.unreadable(entry.index());
         }
     }
 

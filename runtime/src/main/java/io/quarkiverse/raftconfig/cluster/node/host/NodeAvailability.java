@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -26,8 +26,8 @@ public final class NodeAvailability {
     private final Consumer<String> onDegraded;
     private final Consumer<String> onSuspended;
     private boolean stopping;
-    private @Nullable Degradation degraded;
-    private @Nullable Degradation suspended;
+    private @Nullable DegradedStatus degraded;
+    private @Nullable DegradedStatus suspended;
 
     /**
      * @param onDegraded gets the reason, once, when this node is degraded
@@ -49,7 +49,7 @@ public final class NodeAvailability {
     }
 
     @Nullable
-    public Degradation degraded() {
+    public DegradedStatus degraded() {
         return degraded;
     }
 
@@ -69,12 +69,12 @@ public final class NodeAvailability {
     }
 
     @Nullable
-    public Degradation suspended() {
+    public DegradedStatus suspended() {
         return suspended;
     }
 
     /** The state of this node is not the committed one: it rejects writes and linearizable reads until {@link #resume}. */
-    public void suspend(Degradation why) {
+    public void suspend(DegradedStatus why) {
         if (degraded == null && !why.equals(suspended)) {
             suspended = why;
             RaftConfigLog.LOG.suspended(self.value(), why.reason());
@@ -119,7 +119,7 @@ public final class NodeAvailability {
         if (cause instanceof OutOfMemoryError) {
             reason = "the process has run out of memory";
         }
-        degrade(new Degradation(Degradation.Cause.FAILURE, reason), cause);
+        degrade(new DegradedStatus(DegradedStatus.Cause.FAILURE, reason), cause);
     }
 
     /** The disk refuses to read or write. */
@@ -128,7 +128,7 @@ public final class NodeAvailability {
     }
 
     /** This node stops participating until it is restarted. It still shows its last state to readers. */
-    public void degrade(Degradation why, Throwable cause) {
+    public void degrade(DegradedStatus why, Throwable cause) {
         if (degraded != null) {
             return;
         }

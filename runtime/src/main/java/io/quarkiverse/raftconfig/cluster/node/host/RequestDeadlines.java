@@ -7,7 +7,7 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 /** The timeouts of all requests, with one timer. Lives on the loop. */
 public final class RequestDeadlines {
     private final NodeEventLoop loop;
-    private final OrderedTasks expirations = new OrderedTasks();
+    private final ThresholdTaskQueue expirations = new ThresholdTaskQueue();
     private final ReschedulableTimer timer;
     private @Nullable Runnable onEmpty;
 
@@ -17,13 +17,13 @@ public final class RequestDeadlines {
     }
 
     /** @param atMillis on the clock of {@link NodeEventLoop#nowMillis} */
-    public OrderedTasks.Slot add(long atMillis, Runnable expired) {
-        OrderedTasks.Slot slot = expirations.add(atMillis, expired);
+    public ThresholdTaskQueue.Slot add(long atMillis, Runnable expired) {
+        ThresholdTaskQueue.Slot slot = expirations.add(atMillis, expired);
         timer.setToEarlierOf(atMillis);
         return slot;
     }
 
-    public void remove(OrderedTasks.Slot slot) {
+    public void remove(ThresholdTaskQueue.Slot slot) {
         expirations.remove(slot);
         runIfEmpty();
     }

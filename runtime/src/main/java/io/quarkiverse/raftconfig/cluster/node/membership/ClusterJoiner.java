@@ -5,9 +5,9 @@ import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
 import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * if it has known no leader for long, because members may have moved. If leaders remove members that are gone, a node that was
  * removed asks again. Lives on the loop.
  */
-final class ClusterJoiner extends NodePart {
+final class ClusterJoiner extends NodeComponent {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int PAUSE_MILLIS = 1_000;
     private static final int LEADER_CHECK_MILLIS = 5_000;
@@ -46,10 +46,10 @@ final class ClusterJoiner extends NodePart {
     private @Nullable String refusal;
 
     /** @param onChange runs when {@link #waitingFor} has changed */
-    ClusterJoiner(HostParts parts, Runnable onChange) {
-        super(parts);
-        this.isListed = parts.settings().members().containsKey(self.node());
-        this.settings = parts.settings().membership();
+    ClusterJoiner(SharedNodeServices services, Runnable onChange) {
+        super(services);
+        this.isListed = services.settings().members().containsKey(self.node());
+        this.settings = services.settings().membership();
         this.returns = settings.removeGoneAfterMillis() > 0;
         this.onChange = onChange;
         this.retry = new ReschedulableTimer(loop, this::ask);
@@ -75,7 +75,7 @@ final class ClusterJoiner extends NodePart {
      * have been removed.
      */
     private boolean asks() {
-        return (!isListed && !settings.join().isEmpty()) || (returns && (isListed || parts.affiliation().hasBeenMember()));
+        return (!isListed && !settings.join().isEmpty()) || (returns && (isListed || services.affiliation().hasBeenMember()));
     }
 
     private void seekIfNoLeader() {
@@ -99,7 +99,7 @@ final class ClusterJoiner extends NodePart {
     void update() {
         // A node that was removed while it was away is not informed of that: it just knows no leader.
         boolean mayBeRemoved = host.isRemoved() || (lost && !host.knowsLeader());
-        boolean isWanted = !ended && asks() && (!parts.affiliation().hasBeenMember() || (returns && mayBeRemoved));
+        boolean isWanted = !ended && asks() && (!services.affiliation().hasBeenMember() || (returns && mayBeRemoved));
         if (isWanted != active) {
             active = isWanted;
             // Listed nodes are connected anyway.
@@ -136,7 +136,7 @@ final class ClusterJoiner extends NodePart {
 
     private @Nullable NodeId next() {
         TreeSet<NodeId> members = new TreeSet<>(transport.connected().keySet());
-        members.removeIf(parts.affiliation()::isBlank);
+        members.removeIf(services.affiliation()::isBlank);
         NodeId next = lastAsked == null ? null : members.higher(lastAsked);
         return next != null || members.isEmpty() ? next : members.first();
     }

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
 import io.quarkiverse.raftconfig.cluster.node.host.DurabilityFence;
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
 import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
@@ -34,7 +34,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * Runs the founding of a cluster, as {@link CoreHost} runs the core, and reports what a blank node waits for. Lives on the
  * loop.
  */
-public final class FoundingHost extends NodePart {
+public final class FoundingHost extends NodeComponent {
     private static final int REPORTED_LISTS_MAX = 100;
 
     private final Founding founding;
@@ -53,12 +53,13 @@ public final class FoundingHost extends NodePart {
      * @param onFounded called once, with the voters of the cluster that this node founds
      * @throws IllegalArgumentException if this node is blank and not listed
      */
-    public FoundingHost(HostParts parts, RandomGenerator random, Runnable onStep, Consumer<SortedSet<ReplicaId>> onFounded) {
-        super(parts);
-        this.founding = founding(parts.store(), parts.settings(), random);
+    public FoundingHost(SharedNodeServices services, RandomGenerator random, Runnable onStep,
+            Consumer<SortedSet<ReplicaId>> onFounded) {
+        super(services);
+        this.founding = founding(services.store(), services.settings(), random);
         this.onStep = onStep;
         this.onFounded = onFounded;
-        this.fence = new DurabilityFence<>(outgoing -> parts.transport().send(outgoing.to(), outgoing.message()));
+        this.fence = new DurabilityFence<>(outgoing -> services.transport().send(outgoing.to(), outgoing.message()));
         this.wake = new ReschedulableTimer(loop, () -> feed(new FoundingInput.TimePassed()));
     }
 
@@ -143,7 +144,7 @@ public final class FoundingHost extends NodePart {
         if (blank && otherAsk != null) {
             text.add("quarkus.raft-config.members is " + names(otherAsk.members()) + " on node " + otherAsk.founder().node()
                     + ", and "
-                    + names(parts.settings().members().keySet()) + " on this node: list the same members on all nodes");
+                    + names(services.settings().members().keySet()) + " on this node: list the same members on all nodes");
         }
         text.add(connected.isEmpty() ? "not connected to any node" : "connected to " + names(connected.keySet()));
         transport.notConnected().forEach((node, reason) -> text.add(node + ": " + reason));
@@ -152,7 +153,7 @@ public final class FoundingHost extends NodePart {
 
     private String ifLost() {
         String request = "request the wanted members, this node included (PUT /members)";
-        long afterMillis = parts.settings().membership().replaceLostAfterMillis();
+        long afterMillis = services.settings().membership().replaceLostAfterMillis();
         return afterMillis == 0
                 ? "If the data is lost, or this node is new, " + request + ", or set quarkus.raft-config.replace-lost-after"
                 : "If the data is lost, wait: the leader adds this node again " + Duration.ofMillis(afterMillis).toSeconds()
@@ -162,7 +163,7 @@ public final class FoundingHost extends NodePart {
 
     /** A cluster that was founded with this node's promise would have a connected member. */
     private boolean isLost(ReplicaId founder, SortedMap<NodeId, ReplicaId> connected) {
-        SortedSet<NodeId> others = new TreeSet<>(parts.settings().members().keySet());
+        SortedSet<NodeId> others = new TreeSet<>(services.settings().members().keySet());
         others.remove(self.node());
         return connected.keySet().containsAll(others) && !connected.containsValue(founder);
     }
@@ -187,11 +188,11 @@ public final class FoundingHost extends NodePart {
         }
         reportedLists.put(ask.founder().node(), ask.members());
         RaftConfigLog.LOG.otherMembersListed(self.node().value(), ask.founder().node().value(), names(ask.members()),
-                names(parts.settings().members().keySet()));
+                names(services.settings().members().keySet()));
     }
 
     private String firstMember() {
-        return parts.settings().members().isEmpty() ? "this node" : parts.settings().members().firstKey().value();
+        return services.settings().members().isEmpty() ? "this node" : services.settings().members().firstKey().value();
     }
 
     private static String describe(FoundingMessage.Verdict verdict) {

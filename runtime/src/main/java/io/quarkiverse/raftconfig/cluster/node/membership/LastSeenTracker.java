@@ -8,8 +8,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.Membership;
@@ -19,9 +19,9 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
 /**
  * Knows when each member was last connected, and warns of members that have lost their data: their node is connected with
  * another data directory, usually an empty one. It has no vote, because it does not remember what it had promised.
- * {@link AutomaticChanges} decides what is done about it. Lives on the loop.
+ * {@link AutomaticMembershipChanges} decides what is done about it. Lives on the loop.
  */
-final class LastSeenTracker extends NodePart {
+final class LastSeenTracker extends NodeComponent {
     private static final int PAUSE_MILLIS = 20;
     private static final int LOST_MILLIS = 3_000;
 
@@ -32,9 +32,9 @@ final class LastSeenTracker extends NodePart {
     private long notedAtMillis = -PAUSE_MILLIS;
     private final Set<ReplicaId> reported = new TreeSet<>();
 
-    LastSeenTracker(HostParts parts) {
-        super(parts);
-        this.replaceLostAfterMillis = parts.settings().membership().replaceLostAfterMillis();
+    LastSeenTracker(SharedNodeServices services) {
+        super(services);
+        this.replaceLostAfterMillis = services.settings().membership().replaceLostAfterMillis();
     }
 
     /** To be called with every step. */

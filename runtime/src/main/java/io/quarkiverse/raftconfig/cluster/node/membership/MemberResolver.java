@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * for others, and voters that can't reach each other elect no leader. If no node answers at the address in the membership, the
  * address in the settings replaces it. Lives on the loop.
  */
-final class MemberResolver extends NodePart {
+final class MemberResolver extends NodeComponent {
     private final SortedMap<NodeId, WantedMember> wanted;
     private final Predicate<NodeId> givesWay;
     private final Runnable onAnswer;
@@ -45,8 +45,9 @@ final class MemberResolver extends NodePart {
      * @param givesWay which members may be replaced by the data directory with which their node is connected
      * @param onAnswer runs when {@link #proceed} may find more
      */
-    MemberResolver(HostParts parts, SortedMap<NodeId, WantedMember> wanted, Predicate<NodeId> givesWay, Runnable onAnswer) {
-        super(parts);
+    MemberResolver(SharedNodeServices services, SortedMap<NodeId, WantedMember> wanted, Predicate<NodeId> givesWay,
+            Runnable onAnswer) {
+        super(services);
         this.wanted = wanted;
         this.givesWay = givesWay;
         this.onAnswer = onAnswer;
@@ -55,8 +56,8 @@ final class MemberResolver extends NodePart {
     SortedMap<NodeId, String> addresses(Membership latest) {
         SortedMap<NodeId, String> known = new TreeMap<>();
         wanted.forEach((node, member) -> {
-            String own = node.equals(self.node()) ? parts.settings().membership().ownAddress() : null;
-            String present = latest.addresses().getOrDefault(node, parts.settings().members().getOrDefault(node, own));
+            String own = node.equals(self.node()) ? services.settings().membership().ownAddress() : null;
+            String present = latest.addresses().getOrDefault(node, services.settings().members().getOrDefault(node, own));
             String address = member.address() == null ? present : member.address();
             if (address != null) {
                 known.put(node, address);
@@ -131,7 +132,7 @@ final class MemberResolver extends NodePart {
      * address in the request is the only one.
      */
     private List<String> addressesToTry(NodeId node, String address, Membership latest) {
-        String listed = parts.settings().members().get(node);
+        String listed = services.settings().members().get(node);
         return moves(node, latest) || listed == null || latest.addresses().containsValue(listed) ? List.of(address)
                 : List.of(address, listed);
     }

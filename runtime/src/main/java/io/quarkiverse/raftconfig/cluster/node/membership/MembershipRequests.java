@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
 import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
@@ -37,7 +37,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * {@link MemberResolver} finds the nodes, and {@link io.quarkiverse.raftconfig.raft.MembershipChanges} puts the new membership
  * into the log. Lives on the loop.
  */
-public final class MembershipRequests extends NodePart {
+public final class MembershipRequests extends NodeComponent {
     private static final String NOT_LEADING = "the node asked does not lead";
     private static final String IN_PROGRESS = "another change of the members is in progress";
 
@@ -45,8 +45,8 @@ public final class MembershipRequests extends NodePart {
     private final LastSeenTracker lastSeen;
     private @Nullable Attempt current;
 
-    MembershipRequests(HostParts parts, PeerAddresses connections, LastSeenTracker lastSeen) {
-        super(parts);
+    MembershipRequests(SharedNodeServices services, PeerAddresses connections, LastSeenTracker lastSeen) {
+        super(services);
         this.connections = connections;
         this.lastSeen = lastSeen;
     }
@@ -135,7 +135,7 @@ public final class MembershipRequests extends NodePart {
 
         private Attempt(MembershipRequest request, Predicate<NodeId> givesWay, long deadlineMillis) {
             this.request = request;
-            this.resolver = new MemberResolver(parts, request.members(), givesWay, this::proceed);
+            this.resolver = new MemberResolver(services, request.members(), givesWay, this::proceed);
             this.limit = new ReschedulableTimer(loop, this::proceed);
             // Early enough to report in time which nodes can't be reached.
             this.limitMillis = loop.nowMillis() + (deadlineMillis - loop.nowMillis()) / 2;
@@ -156,7 +156,7 @@ public final class MembershipRequests extends NodePart {
                 return;
             }
             boolean hasOthers = request.members().keySet().stream().anyMatch(node -> !node.equals(self.node()));
-            if (hasOthers && !parts.settings().membership().peersAllowed()) {
+            if (hasOthers && !services.settings().membership().peersAllowed()) {
                 fail(RequestFailure.CONFLICT, "this node has no TLS for connections to others. Restart it with "
                         + "quarkus.raft-config.peer.secret, the same on all nodes (openssl rand -base64 32 creates one), or with "
                         + "quarkus.raft-config.peer.tls-configuration-name. Or set quarkus.raft-config.peer.insecure=true to connect "

@@ -2,30 +2,30 @@ package io.quarkiverse.raftconfig.cluster.node.membership;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.raft.Membership;
 
 /**
  * Everything that a node does about the members of a cluster that exists: {@link PeerAddresses} keeps it connected to them,
  * {@link ClusterJoiner} asks them to add this node, {@link MembershipRequests} adds and removes members on the leader, and
- * {@link AutomaticChanges} does so without a request. Lives on the loop.
+ * {@link AutomaticMembershipChanges} does so without a request. Lives on the loop.
  */
-public final class NodeMembership extends NodePart {
+public final class NodeMembership extends NodeComponent {
     private final PeerAddresses addresses;
     private final MembershipRequests requests;
     private final LastSeenTracker lastSeen;
-    private final AutomaticChanges automatic;
+    private final AutomaticMembershipChanges automatic;
     private final ClusterJoiner joiner;
 
     /** @param onChange runs when this node waits for something else */
-    public NodeMembership(HostParts parts, Runnable onChange) {
-        super(parts);
-        this.addresses = new PeerAddresses(parts);
-        this.lastSeen = new LastSeenTracker(parts);
-        this.requests = new MembershipRequests(parts, addresses, lastSeen);
-        this.automatic = new AutomaticChanges(parts, requests, lastSeen);
-        this.joiner = new ClusterJoiner(parts, onChange);
+    public NodeMembership(SharedNodeServices services, Runnable onChange) {
+        super(services);
+        this.addresses = new PeerAddresses(services);
+        this.lastSeen = new LastSeenTracker(services);
+        this.requests = new MembershipRequests(services, addresses, lastSeen);
+        this.automatic = new AutomaticMembershipChanges(services, requests, lastSeen);
+        this.joiner = new ClusterJoiner(services, onChange);
     }
 
     /** To be called once, before the transport is started. */

@@ -7,9 +7,9 @@ import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
 import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.Membership;
@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * all nodes in the settings. If settings and membership have different addresses for a node, one of them is old: they are tried
  * in turn until the node is found. Lives on the loop.
  */
-final class PeerAddresses extends NodePart {
+final class PeerAddresses extends NodeComponent {
     private static final int TURN_MILLIS = 5_000;
 
     private final NodeSettings settings;
@@ -30,9 +30,9 @@ final class PeerAddresses extends NodePart {
     /** Nodes for which the address in the membership is tried now, not that in the settings. */
     private final SortedSet<NodeId> byMembership = new TreeSet<>();
 
-    PeerAddresses(HostParts parts) {
-        super(parts);
-        this.settings = parts.settings();
+    PeerAddresses(SharedNodeServices services) {
+        super(services);
+        this.settings = services.settings();
         this.turn = new ReschedulableTimer(loop, this::takeTurns);
     }
 

@@ -9,10 +9,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
-import io.quarkiverse.raftconfig.cluster.node.host.OrderedTasks;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
 import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
+import io.quarkiverse.raftconfig.cluster.node.host.ThresholdTaskQueue;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
@@ -35,7 +35,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  *
  * A leader that is asked answers by the deadline of the caller. Lives on the loop.
  */
-final class LeaderCalls extends NodePart {
+final class LeaderCalls extends NodeComponent {
     private final int retryMillis;
     private final Set<Call<?>> open = new LinkedHashSet<>();
     private final Set<Call<?>> waiting = new LinkedHashSet<>();
@@ -63,9 +63,9 @@ final class LeaderCalls extends NodePart {
         }
     }
 
-    LeaderCalls(HostParts parts) {
-        super(parts);
-        this.retryMillis = parts.settings().raft().heartbeatIntervalMillis();
+    LeaderCalls(SharedNodeServices services) {
+        super(services);
+        this.retryMillis = services.settings().raft().heartbeatIntervalMillis();
         this.retry = new ReschedulableTimer(loop, this::tryAgain);
     }
 
@@ -119,7 +119,7 @@ final class LeaderCalls extends NodePart {
         private final Question<T> question;
         private final long deadlineMillis;
         private final CompletableFuture<T> answer = new CompletableFuture<>();
-        private final OrderedTasks.Slot deadline;
+        private final ThresholdTaskQueue.Slot deadline;
         /** The leader that was asked, if it is another node and has not answered yet. */
         private @Nullable NodeId asked;
         private int attempts;

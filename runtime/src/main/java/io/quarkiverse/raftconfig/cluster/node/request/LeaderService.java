@@ -12,10 +12,10 @@ import java.util.function.LongFunction;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.LogAppender;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
 import io.quarkiverse.raftconfig.cluster.node.host.OpenRequests;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.node.membership.MembershipRequests;
 import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
@@ -38,7 +38,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * What a leader does for the callers of all nodes. Each request is answered by its timeout at the latest. A node that does not
  * lead rejects it, and names no other: the node that asked soon has newer information about the leader. Lives on the loop.
  */
-final class LeaderService extends NodePart {
+final class LeaderService extends NodeComponent {
     private static final String NOT_LEADING = "the node asked does not lead";
     private static final String LATE = "the timeout expired";
 
@@ -54,10 +54,10 @@ final class LeaderService extends NodePart {
     private record Use(NodeId from, Class<? extends PeerRequest> kind) {
     }
 
-    LeaderService(HostParts parts, NodeMembership membership) {
-        super(parts);
+    LeaderService(SharedNodeServices services, NodeMembership membership) {
+        super(services);
         this.membership = membership;
-        this.inFlightMax = parts.settings().inFlightMax();
+        this.inFlightMax = services.settings().inFlightMax();
         this.open = new OpenRequests(deadlines);
     }
 
@@ -117,7 +117,7 @@ final class LeaderService extends NodePart {
         CompletableFuture<LogAppender.AppliedCommand> applied = appender.propose(command,
                 loop.nowMillis() + propose.timeoutMillis());
         if (propose.trace() != null) {
-            WriteTracer.Span span = parts.times().tracer().commit(propose.trace());
+            WriteTracer.Span span = services.times().tracer().commit(propose.trace());
             applied = applied.whenComplete((result, failure) -> end(span, result, failure));
         }
         return applied

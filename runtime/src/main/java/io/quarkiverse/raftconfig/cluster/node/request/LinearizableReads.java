@@ -8,9 +8,9 @@ import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
 import io.quarkiverse.raftconfig.cluster.node.host.OpenRequests;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 
@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
  * node has applied it, it answers from its own state. One request to the leader is in progress at a time. Reads that arrive
  * meanwhile share the next one, because its response is valid only for reads that began before it was sent. Lives on the loop.
  */
-public final class LinearizableReads extends NodePart {
+public final class LinearizableReads extends NodeComponent {
     private final LeaderCalls calls;
     private final LeaderCalls.Question<Long> readIndex;
     private final OpenRequests open;
@@ -27,8 +27,8 @@ public final class LinearizableReads extends NodePart {
     private Map<CompletableFuture<Void>, Long> gathered = new LinkedHashMap<>();
     private boolean asking;
 
-    LinearizableReads(HostParts parts, LeaderCalls calls, LeaderCalls.Question<Long> readIndex) {
-        super(parts);
+    LinearizableReads(SharedNodeServices services, LeaderCalls calls, LeaderCalls.Question<Long> readIndex) {
+        super(services);
         this.calls = calls;
         this.readIndex = readIndex;
         this.open = new OpenRequests(deadlines);
@@ -52,7 +52,7 @@ public final class LinearizableReads extends NodePart {
 
     /** How many reads nothing but a timeout will answer; there should be none. */
     int forgotten() {
-        return asking || !gathered.isEmpty() || waits.open() > 0 ? 0 : open.size();
+        return asking || !gathered.isEmpty() || awaiter.open() > 0 ? 0 : open.size();
     }
 
     /** Asks for all reads that have gathered, unless a request is in progress: then they go with the next. */
@@ -70,7 +70,7 @@ public final class LinearizableReads extends NodePart {
                 if (index == null) {
                     end(read, RequestFailedException.describe(failure));
                 } else if (!read.isDone()) {
-                    availability.whenDone(waits.untilIndex(index, deadlineMillis), (reason, none) -> end(read, reason));
+                    availability.whenDone(awaiter.untilIndex(index, deadlineMillis), (reason, none) -> end(read, reason));
                 }
             });
             ask();

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
@@ -32,7 +32,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * Sends and answers the queries that each member answers for itself, leader or not: whether it has applied a revision, what its
  * application uses, and what its followers report. Lives on the loop.
  */
-public final class MemberQueryService extends NodePart {
+public final class MemberQueryService extends NodeComponent {
     /** For each place, so that an answer fits into a frame. */
     private static final int REJECTED_NAMES_MAX = 20;
 
@@ -43,8 +43,8 @@ public final class MemberQueryService extends NodePart {
     private volatile Consumer<Set<NodeId>> onMembers = connected -> {
     };
 
-    MemberQueryService(HostParts parts) {
-        super(parts);
+    MemberQueryService(SharedNodeServices services) {
+        super(services);
     }
 
     /**
@@ -78,7 +78,7 @@ public final class MemberQueryService extends NodePart {
     }
 
     private CompletionStage<PeerResponse> awaitHere(long revision, long deadlineMillis) {
-        return waits.untilRevision(revision, deadlineMillis).thenCompose(reason -> reason != null
+        return awaiter.untilRevision(revision, deadlineMillis).thenCompose(reason -> reason != null
                 ? PeerResponse.failed(RequestFailure.NO_LEADER, "this node did not reach the revision in time")
                 : awaitApplication(revision, deadlineMillis));
     }
@@ -87,9 +87,10 @@ public final class MemberQueryService extends NodePart {
         CompletableFuture<List<RejectedValues>> caughtUp = catchUp.apply(revision);
         if (!caughtUp.isDone()) {
             var unused = caughtUp
-                    .whenComplete((places, failure) -> NodeEventLoop.unlessStopped(() -> loop.execute(waits::checkConditions)));
+                    .whenComplete(
+                            (places, failure) -> NodeEventLoop.unlessStopped(() -> loop.execute(awaiter::checkConditions)));
         }
-        return waits.until(caughtUp::isDone, deadlineMillis).thenApply(reason -> {
+        return awaiter.until(caughtUp::isDone, deadlineMillis).thenApply(reason -> {
             if (reason != null || caughtUp.isCompletedExceptionally()) {
                 return new PeerResponse.Failed(RequestFailure.NO_LEADER, "the application did not use the revision in time");
             }

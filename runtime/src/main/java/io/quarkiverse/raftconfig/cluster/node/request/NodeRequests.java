@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * {@link LeaderService} of this node or of another; then the caller waits until this node shows the result too, or until the
  * deadline. Lives on the loop.
  */
-public final class NodeRequests extends NodePart {
+public final class NodeRequests extends NodeComponent {
     private final Supplier<MemberStatus> status;
     private final LeaderService service;
     private final LeaderCalls calls;
@@ -35,21 +35,21 @@ public final class NodeRequests extends NodePart {
     private final MemberQueryService memberQueries;
 
     /** @param status of this node, as any thread sees it */
-    public NodeRequests(HostParts parts, NodeMembership membership, Supplier<MemberStatus> status) {
-        super(parts);
+    public NodeRequests(SharedNodeServices services, NodeMembership membership, Supplier<MemberStatus> status) {
+        super(services);
         this.status = status;
-        this.service = new LeaderService(parts, membership);
-        this.calls = new LeaderCalls(parts);
-        this.reads = new LinearizableReads(parts, calls, new ReadIndex());
-        this.memberQueries = new MemberQueryService(parts);
+        this.service = new LeaderService(services, membership);
+        this.calls = new LeaderCalls(services);
+        this.reads = new LinearizableReads(services, calls, new ReadIndex());
+        this.memberQueries = new MemberQueryService(services);
     }
 
     /** @param span the caller ends it */
     public CompletionStage<Outcome> write(Command command, WriteTracer.Span span, long deadlineMillis) {
         availability.mustServe();
         mustBeMember();
-        return calls.ask(new WriteToLeader(parts, command, span), deadlineMillis)
-                .thenCompose(result -> waits.untilIndex(host.isRemoved() ? 0 : result.index(), deadlineMillis)
+        return calls.ask(new WriteToLeader(services, command, span), deadlineMillis)
+                .thenCompose(result -> awaiter.untilIndex(host.isRemoved() ? 0 : result.index(), deadlineMillis)
                         .thenApply(reason -> result.outcome()));
     }
 
@@ -70,7 +70,7 @@ public final class NodeRequests extends NodePart {
         if (applier.published().revision() < revision) {
             mustBeMember();
         }
-        return waits.untilRevision(revision, deadlineMillis).thenApply(reason -> {
+        return awaiter.untilRevision(revision, deadlineMillis).thenApply(reason -> {
             if (reason != null) {
                 throw new RequestFailedException(RequestFailure.NO_LEADER,
                         "this node did not reach the revision: " + reason);
@@ -90,7 +90,7 @@ public final class NodeRequests extends NodePart {
         return calls
                 .ask((leader, leftMillis) -> ask(leader, request.within(leftMillis), leftMillis, request.responseType()),
                         deadlineMillis)
-                .thenCompose(response -> waits
+                .thenCompose(response -> awaiter
                         .until(() -> host.isRemoved() || request.isShownBy(status.get(), response), deadlineMillis)
                         .thenApply(reason -> response));
     }
@@ -144,13 +144,13 @@ public final class NodeRequests extends NodePart {
      * answers.
      */
     public void endWaits(String reason) {
-        waits.endAll(reason);
+        awaiter.endAll(reason);
         reads.failAll(reason);
         calls.failWaiting(reason);
     }
 
     public void failAll(String reason) {
-        waits.endAll(reason);
+        awaiter.endAll(reason);
         reads.failAll(reason);
         calls.failAll(reason);
         service.failAll(reason);
@@ -159,7 +159,7 @@ public final class NodeRequests extends NodePart {
 
     /** How many requests of this node's own callers are not answered yet. */
     public int openCalls() {
-        return calls.open() + reads.open() + waits.open();
+        return calls.open() + reads.open() + awaiter.open();
     }
 
     /** How many reads nothing but a timeout will answer; there should be none. */
@@ -192,7 +192,7 @@ public final class NodeRequests extends NodePart {
 
     private final class ReadIndex implements LeaderCalls.Question<Long> {
         /** If an answer is lost, all later reads wait too, so the leader is soon asked again. */
-        private final long answerMillisMax = 2L * parts.settings().raft().electionTimeoutMillis();
+        private final long answerMillisMax = 2L * services.settings().raft().electionTimeoutMillis();
 
         @Override
         public CompletionStage<Long> ask(@Nullable NodeId leader, long timeoutMillis) {

@@ -4,8 +4,8 @@ import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
 import io.quarkiverse.raftconfig.cluster.node.host.LogAppender;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
@@ -28,20 +28,20 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * only
  * once, however often it arrives. So it is repeated even if the outcome of an earlier attempt is unknown.
  */
-record WriteToLeader(HostParts parts, Command command,
+record WriteToLeader(SharedNodeServices services, Command command,
         WriteTracer.Span span) implements LeaderCalls.Question<LogAppender.AppliedCommand> {
     @Override
     public CompletionStage<LogAppender.AppliedCommand> ask(@Nullable NodeId leader, long timeoutMillis) {
         if (leader == null) {
-            return parts.appender().propose(command, parts.loop().nowMillis() + timeoutMillis);
+            return services.appender().propose(command, services.loop().nowMillis() + timeoutMillis);
         }
         // A leader of an older version would keep the name, and not find the write again when it is repeated without the name.
-        int leaderLevel = parts.transport().featureLevel(leader);
+        int leaderLevel = services.transport().featureLevel(leader);
         boolean knowsNames = leaderLevel >= FeatureLevel.NAMED_CALLERS;
         Command sent = !knowsNames && command instanceof StampedCommand write ? write.unnamed() : command;
         Bytes bytes = Bytes.wrap(CommandCodec.encode(sent));
         TraceContext trace = leaderLevel >= FeatureLevel.TRACED_WRITES ? span.context() : null;
-        return parts.transport().request(leader, new PeerRequest.Propose(timeoutMillis, bytes, trace), timeoutMillis)
+        return services.transport().request(leader, new PeerRequest.Propose(timeoutMillis, bytes, trace), timeoutMillis)
                 .thenApply(response -> applied(LeaderCalls.resultOf(response, PeerResponse.ProposalApplied.class)));
     }
 

@@ -6,9 +6,9 @@ import java.util.concurrent.Executor;
 
 import io.quarkiverse.raftconfig.cluster.node.host.CoreHost;
 import io.quarkiverse.raftconfig.cluster.node.host.FileThread;
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
-import io.quarkiverse.raftconfig.cluster.node.host.StateWaits;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
+import io.quarkiverse.raftconfig.cluster.node.host.StateAwaiter;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
@@ -33,8 +33,8 @@ import io.quarkiverse.raftconfig.raft.SnapshotPoint;
  * on the
  * loop.
  */
-public final class NodeSnapshots extends NodePart implements CoreHost.SnapshotEffects {
-    private final StateWaits orders;
+public final class NodeSnapshots extends NodeComponent implements CoreHost.SnapshotEffects {
+    private final StateAwaiter orders;
     private final FileThread files;
     private final SnapshotTaker taker;
     private final SnapshotSender sender;
@@ -46,15 +46,15 @@ public final class NodeSnapshots extends NodePart implements CoreHost.SnapshotEf
      * @param executor for snapshot files
      * @param onRepair runs when a wrong state was replaced
      */
-    public NodeSnapshots(HostParts parts, Executor executor, Recovered recovered, Runnable onRepair) {
-        super(parts);
-        this.orders = new StateWaits(parts.deadlines());
+    public NodeSnapshots(SharedNodeServices services, Executor executor, Recovered recovered, Runnable onRepair) {
+        super(services);
+        this.orders = new StateAwaiter(services.deadlines());
         this.onRepair = onRepair;
-        this.files = new FileThread(executor, parts.loop(), this::failed);
-        this.taker = new SnapshotTaker(parts, files, recovered);
-        this.sender = new SnapshotSender(parts, files);
-        this.receiver = new SnapshotReceiver(parts, files, this::repair);
-        this.divergenceCheck = new StateDivergenceCheck(parts, taker, sender);
+        this.files = new FileThread(executor, services.loop(), this::failed);
+        this.taker = new SnapshotTaker(services, files, recovered);
+        this.sender = new SnapshotSender(services, files);
+        this.receiver = new SnapshotReceiver(services, files, this::repair);
+        this.divergenceCheck = new StateDivergenceCheck(services, taker, sender);
     }
 
     /**

@@ -9,9 +9,9 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.host.FileThread;
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -37,7 +37,7 @@ import io.quarkiverse.raftconfig.raft.SnapshotPoint;
  *
  * One transfer at a time, with one chunk in memory. Lives on the loop; the file thread writes, and reads the state.
  */
-final class SnapshotReceiver extends NodePart {
+final class SnapshotReceiver extends NodeComponent {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".node.snapshot.SnapshotReceiver");
     /** A state may have 1 GiB, and its history too. A larger snapshot is rejected, so that it does not fill the disk. */
     private static final long SNAPSHOT_BYTES_MAX = 3L << 30;
@@ -71,8 +71,8 @@ final class SnapshotReceiver extends NodePart {
         }
     }
 
-    SnapshotReceiver(HostParts parts, FileThread files, Repair repair) {
-        super(parts);
+    SnapshotReceiver(SharedNodeServices services, FileThread files, Repair repair) {
+        super(services);
         this.files = files;
         this.repair = repair;
     }
@@ -211,7 +211,7 @@ final class SnapshotReceiver extends NodePart {
             } catch (MalformedStateException e) {
                 return () -> failed(answer, () -> {
                     unreadable = key.point;
-                    applier.stop(new Degradation(Degradation.Cause.LATER_VERSION, "peer " + key.from.node()
+                    applier.stop(new DegradedStatus(DegradedStatus.Cause.LATER_VERSION, "peer " + key.from.node()
                             + " has sent a snapshot that this version can't read: start this node with the version that wrote it ("
                             + e.getMessage() + ")"));
                 });

@@ -10,8 +10,8 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.host.FileThread;
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.StoredSnapshot;
@@ -35,7 +35,7 @@ import io.quarkiverse.raftconfig.raft.SnapshotPoint;
  * A snapshot that was not delivered stays open: if the core requests it again in the same term, it continues with the chunk
  * that the peer expects. Lives on the loop; the file thread reads.
  */
-final class SnapshotSender extends NodePart {
+final class SnapshotSender extends NodeComponent {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".node.snapshot.SnapshotSender");
     /** After so many election timeouts without an answer, a chunk is lost. */
     private static final int TIMEOUTS_MAX = 4;
@@ -47,8 +47,8 @@ final class SnapshotSender extends NodePart {
     private final Map<ReplicaId, Sending> sendings = new TreeMap<>();
     private long lastTransferId;
 
-    SnapshotSender(HostParts parts, FileThread files) {
-        super(parts);
+    SnapshotSender(SharedNodeServices services, FileThread files) {
+        super(services);
         this.files = files;
     }
 
@@ -133,7 +133,7 @@ final class SnapshotSender extends NodePart {
         private void read(long from) {
             files.run(() -> {
                 StoredSnapshot source = openAt(from);
-                byte[] bytes = source.content().readNBytes(parts.settings().snapshotChunkBytes());
+                byte[] bytes = source.content().readNBytes(services.settings().snapshotChunkBytes());
                 filePosition += bytes.length;
                 CRC32C checksum = new CRC32C();
                 checksum.update(bytes);
@@ -186,7 +186,7 @@ final class SnapshotSender extends NodePart {
 
         private void send(PeerRequest.InstallSnapshot next) {
             chunk = next;
-            long timeoutMillis = (long) TIMEOUTS_MAX * parts.settings().raft().electionTimeoutMillis();
+            long timeoutMillis = (long) TIMEOUTS_MAX * services.settings().raft().electionTimeoutMillis();
             availability.whenDone(transport.request(to.node(), next, timeoutMillis),
                     (response, failure) -> answered(next, response));
         }

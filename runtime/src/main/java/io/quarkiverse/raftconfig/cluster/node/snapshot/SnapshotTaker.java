@@ -7,8 +7,8 @@ import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.host.FileThread;
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.raft.SnapshotPoint;
  *
  * One at a time. If a snapshot can't be written, the disk has failed, and the node stops participating. Lives on the loop.
  */
-final class SnapshotTaker extends NodePart {
+final class SnapshotTaker extends NodeComponent {
     private final FileThread files;
 
     private SnapshotPoint newest;
@@ -47,8 +47,8 @@ final class SnapshotTaker extends NodePart {
     private Position coreBase;
     private boolean compacting;
 
-    SnapshotTaker(HostParts parts, FileThread files, Recovered recovered) {
-        super(parts);
+    SnapshotTaker(SharedNodeServices services, FileThread files, Recovered recovered) {
+        super(services);
         this.files = files;
         this.newest = recovered.snapshot();
         this.written = newest;
@@ -92,8 +92,9 @@ final class SnapshotTaker extends NodePart {
     private boolean isDue() {
         long newestIndex = newest.last().index();
         long entries = applier.lastApplied().index() - newestIndex;
-        return entries > 0 && (newestIndex < Math.max(dropBefore, orderedIndex) || entries >= parts.settings().snapshotEntries()
-                || applier.appliedBytes() - bytesAtWritten >= parts.settings().snapshotBytes());
+        return entries > 0
+                && (newestIndex < Math.max(dropBefore, orderedIndex) || entries >= services.settings().snapshotEntries()
+                        || applier.appliedBytes() - bytesAtWritten >= services.settings().snapshotBytes());
     }
 
     private void take() {
@@ -102,14 +103,14 @@ final class SnapshotTaker extends NodePart {
         long appliedBytes = applier.appliedBytes();
         writing = true;
         files.run(() -> {
-            long begun = parts.times().begin();
+            long begun = services.times().begin();
             long[] sizeBytes = new long[1];
             store.writeSnapshot(point, out -> {
                 Counting counting = new Counting(out, files::progressed);
                 image.writeTo(counting);
                 sizeBytes[0] = counting.count;
             });
-            parts.times().end(WorkTimeMetrics.Work.SNAPSHOT, "", begun);
+            services.times().end(WorkTimeMetrics.Work.SNAPSHOT, "", begun);
             return () -> fileWritten(point, sizeBytes[0], appliedBytes);
         });
     }

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
-import io.quarkiverse.raftconfig.cluster.ports.Degradation;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -39,7 +39,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * A leader that differs hands over, and the next leader repairs it. Questions and answers also carry the log's time, and the
  * answers the wall clocks of the members, for {@link ClockSkewCheck}. Lives on the loop.
  */
-final class StateDivergenceCheck extends NodePart {
+final class StateDivergenceCheck extends NodeComponent {
     /** A version with other rules would differ again after each repair, and keep the leader busy with snapshots. */
     private static final int REPAIR_PAUSE_MILLIS = 60_000;
 
@@ -57,13 +57,13 @@ final class StateDivergenceCheck extends NodePart {
     private boolean loggedDisagreement;
     private long nextRepairMillis = Long.MIN_VALUE;
 
-    StateDivergenceCheck(HostParts parts, SnapshotTaker taker, SnapshotSender sender) {
-        super(parts);
+    StateDivergenceCheck(SharedNodeServices services, SnapshotTaker taker, SnapshotSender sender) {
+        super(services);
         this.taker = taker;
         this.sender = sender;
         this.clocks = new ClockSkewCheck(self.node(), loop);
-        this.pauseMillis = parts.settings().raft().heartbeatIntervalMillis();
-        this.timeoutMillis = 2 * parts.settings().raft().electionTimeoutMillis();
+        this.pauseMillis = services.settings().raft().heartbeatIntervalMillis();
+        this.timeoutMillis = 2 * services.settings().raft().electionTimeoutMillis();
     }
 
     /** To be called with every step. */
@@ -133,7 +133,7 @@ final class StateDivergenceCheck extends NodePart {
             agreedIndex = index;
             agreedHash = agreed;
             if (agreed != own) {
-                applier.stop(Degradation.OTHER_STATE);
+                applier.stop(DegradedStatus.OTHER_STATE);
             } else if (!allAgree) {
                 // The next round sends the agreed hash to those that differ.
                 comparedIndex = 0;
@@ -178,12 +178,12 @@ final class StateDivergenceCheck extends NodePart {
         appender.clock().received(question.logMillis());
         Long ownThen = applier.hashAt(question.agreedIndex());
         if (question.agreedIndex() > 0 && ownThen != null && ownThen != question.agreedHash()) {
-            applier.stop(Degradation.OTHER_STATE);
+            applier.stop(DegradedStatus.OTHER_STATE);
         }
         if (applier.awaitsState() && loop.nowMillis() >= nextRepairMillis) {
             return CompletableFuture.completedFuture(new PeerResponse.StateNeeded(applier.lastApplied().index()));
         }
-        return waits.untilIndex(question.index(), loop.nowMillis() + question.timeoutMillis())
+        return awaiter.untilIndex(question.index(), loop.nowMillis() + question.timeoutMillis())
                 .thenApply(reason -> reason == null ? hashAt(question.index()) : unknown());
     }
 

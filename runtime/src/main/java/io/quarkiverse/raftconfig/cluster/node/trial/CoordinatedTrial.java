@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.raft.Bytes;
 /** A running trial that this member coordinates. It carries out what {@link TrialCoordinator} decides. Thread-safe. */
 public final class CoordinatedTrial {
     private final NodeEventLoop loop;
-    private final ParticipantHost participant;
+    private final TrialParticipantHost participant;
     private final TrialParticipant.Below below;
     private final long trial;
     private final TrialCoordinator coordinator;
@@ -60,7 +60,7 @@ public final class CoordinatedTrial {
     }
 
     /** @param builds all that read the properties, as far as this member knows */
-    public CoordinatedTrial(NodeEventLoop loop, ParticipantHost participant, TrialParticipant.Below below, long trial,
+    public CoordinatedTrial(NodeEventLoop loop, TrialParticipantHost participant, TrialParticipant.Below below, long trial,
             Supplier<? extends Collection<ApplicationBuild>> builds, Values values) {
         this.loop = loop;
         this.participant = participant;

@@ -68,7 +68,7 @@ class CoordinatedTrialTest {
     /** The only one of its cluster. It coordinates the trial of a proposal. */
     private static final class Member {
         final OneThread loop = new OneThread();
-        final ParticipantHost participant = new ParticipantHost("a", 1, loop);
+        final TrialParticipantHost participant = new TrialParticipantHost("a", 1, loop);
         final CoordinatedTrial trial;
         int beats;
         Runnable duringBeat = () -> {

@@ -37,7 +37,7 @@ import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.it.live.Api;
 import io.quarkiverse.raftconfig.it.live.Stock;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
-import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
+import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.test.common.http.TestHTTPResource;
@@ -70,7 +70,7 @@ class ClientsTest {
     @Inject
     ConfigStore store;
     @Inject
-    LiveUpdates updates;
+    ReloadScheduler updates;
     @TestHTTPResource("till/pay")
     URI pay;
 

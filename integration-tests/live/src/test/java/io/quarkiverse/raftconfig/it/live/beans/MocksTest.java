@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.mockito.Mockito;
 
 import io.quarkiverse.raftconfig.it.live.Api;
-import io.quarkiverse.raftconfig.runtime.live.LiveUpdates;
+import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
 import io.quarkus.test.InjectMock;
 import io.quarkus.test.junit.QuarkusTest;
 
@@ -21,7 +21,7 @@ class MocksTest {
     @Inject
     Drawer drawer;
     @Inject
-    LiveUpdates updates;
+    ReloadScheduler updates;
 
     @Test
     void aMockOutlastsAChange() {

@@ -20,31 +20,32 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 /**
  * The one list of all live values, beans and settings of this application. Thread-safe.
  */
-public final class LiveParts implements ConfigClient.LiveApplication {
+public final class LiveComponentRegistry implements ConfigClient.LiveApplication {
     private final Supplier<StateWithTrial> state;
     private final List<String> profiles;
     private final Executor notifier;
-    private final List<LivePart> parts;
+    private final List<LiveComponent> components;
 
     /**
      * @param state that the application sees
      * @param profiles whose stored properties it reads
-     * @param parts in the order in which they get a change
+     * @param components in the order in which they get a change
      */
-    public LiveParts(Supplier<StateWithTrial> state, List<String> profiles, Executor notifier, LivePart... parts) {
+    public LiveComponentRegistry(Supplier<StateWithTrial> state, List<String> profiles, Executor notifier,
+            LiveComponent... components) {
         this.state = state;
         this.profiles = profiles;
         this.notifier = notifier;
-        this.parts = new CopyOnWriteArrayList<>(parts);
+        this.components = new CopyOnWriteArrayList<>(components);
     }
 
-    public void add(LivePart part) {
-        parts.add(part);
+    public void add(LiveComponent component) {
+        components.add(component);
     }
 
-    /** See {@link LivePart#update}. */
+    /** See {@link LiveComponent#update}. */
     public CompletableFuture<Void> update(StateWithTrial changed) {
-        return CompletableFuture.allOf(parts.stream().map(it -> it.update(changed)).toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(components.stream().map(it -> it.update(changed)).toArray(CompletableFuture<?>[]::new));
     }
 
     /**
@@ -97,20 +98,21 @@ public final class LiveParts implements ConfigClient.LiveApplication {
 
     @Override
     public boolean needsThisThread() {
-        return parts.stream().anyMatch(LivePart::needsThisThread);
+        return components.stream().anyMatch(LiveComponent::needsThisThread);
     }
 
-    /** See {@link LivePart#rereads}. */
+    /** See {@link LiveComponent#rereads}. */
     public boolean rereads(String name) {
-        return parts.stream().anyMatch(it -> it.rereads(name));
+        return components.stream().anyMatch(it -> it.rereads(name));
     }
 
-    /** See {@link LivePart#asksFor}. */
+    /** See {@link LiveComponent#asksFor}. */
     public boolean asksFor(String name) {
-        return parts.stream().anyMatch(it -> it.asksFor(name));
+        return components.stream().anyMatch(it -> it.asksFor(name));
     }
 
     public List<RejectedValues> rejections() {
-        return parts.stream().flatMap(it -> it.rejections().sorted(Comparator.comparing(RejectedValues::description))).toList();
+        return components.stream().flatMap(it -> it.rejections().sorted(Comparator.comparing(RejectedValues::description)))
+                .toList();
     }
 }

@@ -7,8 +7,8 @@ import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.smallrye.config.SmallRyeConfig;
 
-/** A step of an extension's start must not fail. */
-record RecordedStepCheck(PropertyDependents.RecordedStep recorded, AffectedNames affected,
+/** Checks that a step of an extension's start would not fail with the written values. */
+record ExtensionStepCheck(PropertyDependents.RecordedStep recorded, AffectedNames affected,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override

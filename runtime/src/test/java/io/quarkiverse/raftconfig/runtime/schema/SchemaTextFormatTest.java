@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 
 /** The text that a build leaves, and what is read from it. */
-class SchemaTextTest {
+class SchemaTextFormatTest {
     private static final MappingRoot SELLER = new MappingRoot("seller", "acme.Seller");
     private static final PropertyDeclaration NAME = new PropertyDeclaration("seller.name", ValueType.of("java.lang.String"),
             false, false,
@@ -22,7 +22,7 @@ class SchemaTextTest {
 
     @Test
     void whatWasWrittenIsRead() {
-        Schema schema = SchemaText.read(SchemaText.write(List.of(SELLER), List.of(NAME, LIMIT)));
+        Schema schema = SchemaTextFormat.read(SchemaTextFormat.write(List.of(SELLER), List.of(NAME, LIMIT)));
 
         assertThat(schema.mappings()).containsExactly(SELLER);
         assertThat(schema.declarations()).containsExactly(LIMIT, NAME);
@@ -31,21 +31,21 @@ class SchemaTextTest {
     @Test
     void buildsThatDeclareTheSameHaveTheSameFingerprint() {
         // given the same declarations, found in another order, one of them twice
-        String one = SchemaText.write(List.of(SELLER), List.of(NAME, LIMIT));
-        String other = SchemaText.write(List.of(SELLER), List.of(LIMIT, NAME, LIMIT));
+        String one = SchemaTextFormat.write(List.of(SELLER), List.of(NAME, LIMIT));
+        String other = SchemaTextFormat.write(List.of(SELLER), List.of(LIMIT, NAME, LIMIT));
 
         // then nothing tells the builds apart, and another type does
-        assertThat(SchemaText.read(one).fingerprint()).hasSize(64).isEqualTo(SchemaText.read(other).fingerprint());
+        assertThat(SchemaTextFormat.read(one).fingerprint()).hasSize(64).isEqualTo(SchemaTextFormat.read(other).fingerprint());
         PropertyDeclaration wider = new PropertyDeclaration("limits.*", ValueType.of("long"), false, true, "acme.Terms",
                 "limits", false, null,
                 List.of());
-        assertThat(SchemaText.read(SchemaText.write(List.of(SELLER), List.of(NAME, wider))).fingerprint())
-                .isNotEqualTo(SchemaText.read(one).fingerprint());
+        assertThat(SchemaTextFormat.read(SchemaTextFormat.write(List.of(SELLER), List.of(NAME, wider))).fingerprint())
+                .isNotEqualTo(SchemaTextFormat.read(one).fingerprint());
     }
 
     @Test
     void aTextOfAnotherVersionIsNotReadAsIfItWereOne() {
-        assertThatThrownBy(() -> SchemaText.read("quarkus-raft-config schema 1\n")).hasMessageContaining("build");
+        assertThatThrownBy(() -> SchemaTextFormat.read("quarkus-raft-config schema 1\n")).hasMessageContaining("build");
     }
 
     @Test
@@ -61,7 +61,8 @@ class SchemaTextTest {
     @Test
     void aStarOfAMappingIsOneSegment() {
         PropertyDeclaration limit = mapped("limits.*");
-        Schema schema = SchemaText.read(SchemaText.write(List.of(), List.of(limit, mapped("a.*.b[*].c"), mapped("*"))));
+        Schema schema = SchemaTextFormat
+                .read(SchemaTextFormat.write(List.of(), List.of(limit, mapped("a.*.b[*].c"), mapped("*"))));
 
         assertThat(schema.declarationsOf("limits.gold")).containsExactly(limit);
         assertThat(schema.declarationsOf("limits.\"gold.plus\"")).containsExactly(limit);
@@ -74,7 +75,7 @@ class SchemaTextTest {
 
     @Test
     void aValueForAProfileIsOneOfThePlainName() {
-        Schema schema = SchemaText.read(SchemaText.write(List.of(SELLER), List.of(NAME, LIMIT)));
+        Schema schema = SchemaTextFormat.read(SchemaTextFormat.write(List.of(SELLER), List.of(NAME, LIMIT)));
 
         assertThat(schema.declarationsOf("%prod.seller.name")).containsExactly(NAME);
         assertThat(schema.effect("%{test,dev}.limits.gold")).isEqualTo(ChangeEffect.LIVE);

@@ -4,10 +4,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Tasks that wait for a number that only increases: a time, an index, a revision. They run in the order of that number, and
- * then of their arrival. Not thread-safe.
+ * A queue of tasks that each wait until an increasing number, such as a time, an index or a revision, reaches their threshold.
+ * They run in the order of their thresholds, and then of their arrival. Not thread-safe.
  */
-public final class OrderedTasks {
+public final class ThresholdTaskQueue {
     private final TreeMap<Slot, Runnable> tasks = new TreeMap<>();
     private long arrivals;
 

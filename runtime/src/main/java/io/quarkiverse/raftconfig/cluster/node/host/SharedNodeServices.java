@@ -7,10 +7,11 @@ import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 
-/** The objects that most parts of a node need. */
-public record HostParts(ReplicaId self, NodeSettings settings, NodeEventLoop loop, WorkTimeMetrics times, RaftStore store,
+/** The objects that most components of a member need, bundled so that their constructors stay short. */
+public record SharedNodeServices(ReplicaId self, NodeSettings settings, NodeEventLoop loop, WorkTimeMetrics times,
+        RaftStore store,
         StoreWriter writer,
-        PeerTransport transport, CoreHost host, EntryApplier applier, LogAppender appender, StateWaits waits,
+        PeerTransport transport, CoreHost host, EntryApplier applier, LogAppender appender, StateAwaiter awaiter,
         RequestDeadlines deadlines,
         NodeAvailability availability, ClusterAffiliation affiliation) {
 }

@@ -24,7 +24,7 @@ import io.restassured.response.Response;
 
 /** Only a few large responses are sent at a time, because each of them needs memory until the client has read it. */
 @Tag("applications")
-class LargeResponsesTest {
+class LargeResponseSenderTest {
     private static final String V1 = "/raft-config/v1";
     private static final String LIST = V1 + "/properties";
     private static final int CHANGES = 12;

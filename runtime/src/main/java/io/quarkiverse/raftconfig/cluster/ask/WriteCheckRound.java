@@ -30,8 +30,11 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ContextArguments;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
-/** The requests about one write: which builds get which of its names, and what their responses mean. Immutable. */
-final class CheckRound {
+/**
+ * One round of asking other applications about a write: it decides which builds get which of its names, and combines their
+ * responses. Immutable.
+ */
+final class WriteCheckRound {
     private static final int PROBLEMS_MAX = 20;
     private static final int REASON_LENGTH_MAX = 500;
 
@@ -60,7 +63,8 @@ final class CheckRound {
      * @param own of this member; {@link ApplicationBuild#UNKNOWN} while its application starts
      * @param isForFollower as in {@link RunningApplications#check}
      */
-    CheckRound(CheckRequest checkRequest, SortedSet<ApplicationBuild> builds, ApplicationBuild own, boolean isForFollower) {
+    WriteCheckRound(CheckRequest checkRequest, SortedSet<ApplicationBuild> builds, ApplicationBuild own,
+            boolean isForFollower) {
         this.checkRequest = checkRequest;
         this.builds = builds;
         this.own = own;

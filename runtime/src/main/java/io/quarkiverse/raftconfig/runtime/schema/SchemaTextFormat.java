@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
  * The text format of the schema in the application: a line for each mapping, class and declaration, sorted, with fields
  * separated by tabs. The same sources always give the same text.
  */
-public final class SchemaText {
+public final class SchemaTextFormat {
     /** Its path on the class path. */
     public static final String RESOURCE = "META-INF/quarkus-raft-config/schema.tsv";
 
@@ -22,12 +22,12 @@ public final class SchemaText {
     private static final String PROPERTY = "property";
     private static final int PROPERTY_FIELDS = 12;
 
-    private SchemaText() {
+    private SchemaTextFormat() {
     }
 
     public static String write(Collection<MappingRoot> roots, Collection<PropertyDeclaration> declarations) {
-        Stream<String> lines = Stream.concat(roots.stream().map(SchemaText::line),
-                declarations.stream().map(SchemaText::line));
+        Stream<String> lines = Stream.concat(roots.stream().map(SchemaTextFormat::line),
+                declarations.stream().map(SchemaTextFormat::line));
         return Stream.concat(Stream.of(TITLE), lines.sorted().distinct()).collect(Collectors.joining("\n", "", "\n"));
     }
 
@@ -51,7 +51,7 @@ public final class SchemaText {
     }
 
     private static String line(List<String> fields) {
-        return fields.stream().map(SchemaText::escaped).collect(Collectors.joining("\t"));
+        return fields.stream().map(SchemaTextFormat::escaped).collect(Collectors.joining("\t"));
     }
 
     /** @throws IllegalArgumentException if {@code text} has another format */

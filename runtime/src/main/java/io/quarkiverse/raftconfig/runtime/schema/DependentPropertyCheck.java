@@ -9,8 +9,8 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ContextArguments;
 import io.smallrye.config.ConfigValue;
 
-/** A declared property that gets its value from a written name must have a valid one. */
-record DependentCheck(String dependent, AffectedNames affected, PropertyReferences.Inputs inputs, Schema schema,
+/** Checks that a declared property still has a valid value if it gets that value from a written name. */
+record DependentPropertyCheck(String dependent, AffectedNames affected, PropertyReferences.Inputs inputs, Schema schema,
         DeclaredValueValidator values,
         HypotheticalConfig config) implements StartupCheck {
 

@@ -34,7 +34,7 @@ import io.quarkus.arc.InjectableBean;
  * @param values what the application sees of that
  * @param earlyClasses the classes of the beans that exist already, such as the filters of Quarkus REST
  */
-record SourcePhase(EmbeddedNode embedded, Schema schema, ConfigBuilderSettings builderSettings, ConfigReadTracker reads,
+record SourceReadyPhase(EmbeddedNode embedded, Schema schema, ConfigBuilderSettings builderSettings, ConfigReadTracker reads,
         ApplicationStateProvider view,
         StartupValues values, RaftConfigSource source, StartAttempt attempt, Set<String> earlyClasses) implements StartPhase {
 
@@ -44,7 +44,8 @@ record SourcePhase(EmbeddedNode embedded, Schema schema, ConfigBuilderSettings b
      * @param expressions whether the application's configuration expands expressions
      * @throws ConfigurationException if {@code startup.values} names a revision that this node does not have
      */
-    static SourcePhase of(EmbeddedNode embedded, Schema schema, ConfigBuilderSettings builderSettings, ConfigReadTracker reads,
+    static SourceReadyPhase of(EmbeddedNode embedded, Schema schema, ConfigBuilderSettings builderSettings,
+            ConfigReadTracker reads,
             List<String> profiles,
             Predicate<String> unlistedNames, boolean expressions) {
         RaftConfigSettings settings = embedded.settings().mapping();
@@ -67,7 +68,7 @@ record SourcePhase(EmbeddedNode embedded, Schema schema, ConfigBuilderSettings b
         if (!unlisted.isEmpty()) {
             RaftConfigLog.LOG.notMapped(embedded.id(), unlisted.size(), unlisted.get(0));
         }
-        return new SourcePhase(embedded, schema, builderSettings, reads, view, values, source,
+        return new SourceReadyPhase(embedded, schema, builderSettings, reads, view, values, source,
                 new StartAttempt(embedded, first, isRead),
                 classesOfExistingBeans());
     }

@@ -34,7 +34,7 @@ import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
@@ -47,7 +47,7 @@ import io.smallrye.mutiny.Uni;
  * node knows, so other nodes ask it. The pages show the current state and not one revision, because the other sources have no
  * revisions.
  */
-public final class EffectiveReads {
+public final class EffectiveValueReads {
     /** The size of a page, because nodes exchange a page in one message. */
     private static final long PAGE_BYTES = 1 << 20;
 
@@ -56,18 +56,18 @@ public final class EffectiveReads {
     private final UsageReporter usageReporter;
     private final PropertyUsageAnalyzer usageAnalyzer;
     private final OutdatedValueFinder outdatedValueFinder;
-    private final LiveParts parts;
+    private final LiveComponentRegistry components;
     private final OverrideResolver overrideResolver;
     private final DeployedValueViews deployedViews;
 
-    public EffectiveReads(Node node, ConfigClient client, UsageReporter usageReporter, LiveParts parts,
+    public EffectiveValueReads(Node node, ConfigClient client, UsageReporter usageReporter, LiveComponentRegistry components,
             DeployedValueViews deployedViews) {
         this.node = node;
         this.names = client.validator().names();
         this.usageReporter = usageReporter;
         this.usageAnalyzer = usageReporter.usageAnalyzer();
         this.outdatedValueFinder = usageReporter.outdatedValueFinder();
-        this.parts = parts;
+        this.components = components;
         this.overrideResolver = usageReporter.overrideResolver();
         this.deployedViews = deployedViews;
     }
@@ -95,7 +95,7 @@ public final class EffectiveReads {
         state.table().page(request.prefix(), request.after(), request.limit() + 1).forEach(it -> properties.put(it.name(), it));
         SortedSet<String> all = deployedViews.names(request.prefix(), request.after());
         all.addAll(properties.keySet());
-        List<RejectedValues> rejections = parts.rejections();
+        List<RejectedValues> rejections = components.rejections();
         long bytes = 0;
         String last = "";
         for (String name : all) {

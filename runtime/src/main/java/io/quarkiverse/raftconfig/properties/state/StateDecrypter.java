@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.Revision;
  * Decrypts the states of a node for its application. Values that can't be decrypted are left out. Only the newest state is
  * kept, and each is computed from the previous one, so that only changed values are decrypted. Thread-safe.
  */
-public final class StateDecryptor {
+public final class StateDecrypter {
     private final Function<Property, @Nullable String> reader;
     private volatile Newest newest = new Newest(PublishedState.EMPTY, DecryptedState.EMPTY);
 
@@ -24,7 +24,7 @@ public final class StateDecryptor {
     }
 
     /** @param reader returns the value of an encrypted property in clear text; null if it can't be decrypted here */
-    public StateDecryptor(Function<Property, @Nullable String> reader) {
+    public StateDecrypter(Function<Property, @Nullable String> reader) {
         this.reader = reader;
     }
 
@@ -76,7 +76,7 @@ public final class StateDecryptor {
     private PublishedState after(Newest last, PublishedState stored) {
         Collection<Revision> since = stored.history().after(last.stored.revision());
         PublishedState before = last.decrypted.stored;
-        if (before == last.stored && since.stream().noneMatch(StateDecryptor::hasEncrypted)) {
+        if (before == last.stored && since.stream().noneMatch(StateDecrypter::hasEncrypted)) {
             return stored;
         }
         TreePMap<String, Property> properties = before.table.byName();

@@ -5,9 +5,9 @@ package io.quarkiverse.raftconfig.cluster.ports;
  *
  * @param reason what is wrong, for people
  */
-public record Degradation(Cause cause, String reason) {
-    public static final Degradation SILENT_DISK = new Degradation(Cause.SILENT_DISK, "the disk does not answer");
-    public static final Degradation OTHER_STATE = new Degradation(Cause.OTHER_STATE,
+public record DegradedStatus(Cause cause, String reason) {
+    public static final DegradedStatus SILENT_DISK = new DegradedStatus(Cause.SILENT_DISK, "the disk does not answer");
+    public static final DegradedStatus OTHER_STATE = new DegradedStatus(Cause.OTHER_STATE,
             "the state of this node differs from that of a majority. It is replaced by a snapshot of the leader; if this happens "
                     + "again, run the same version on all nodes");
 
@@ -24,8 +24,8 @@ public record Degradation(Cause cause, String reason) {
     }
 
     /** This version can't read the committed entry at {@code index}. */
-    public static Degradation unreadable(long index) {
-        return new Degradation(Cause.LATER_VERSION, "this version can't read the committed entry " + index
+    public static DegradedStatus unreadable(long index) {
+        return new DegradedStatus(Cause.LATER_VERSION, "this version can't read the committed entry " + index
                 + ", which a later one has written. Start this node with the version that the other nodes have");
     }
 }

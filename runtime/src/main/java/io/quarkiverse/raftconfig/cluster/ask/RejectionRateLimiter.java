@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Counts the writes that other applications have rejected, so that a faulty one can't stop all changes. Thread-safe. */
-final class RejectionLimits {
+/** Limits how many writes another application may reject, so that a faulty one can't stop all changes. Thread-safe. */
+final class RejectionRateLimiter {
     private static final long PERIOD_MILLIS = 600_000;
     private static final int OF_ONE_MAX = 10;
     /** An application announces its name itself, and could take a new one for each write. */

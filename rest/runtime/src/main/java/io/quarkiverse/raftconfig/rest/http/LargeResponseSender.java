@@ -25,7 +25,7 @@ import io.vertx.ext.web.RoutingContext;
  * few are sent at a time. Quarkus REST does not report when a client has received a response. So this class writes the body
  * itself, and closes connections that accept nothing.
  */
-final class LargeResponses {
+final class LargeResponseSender {
     private static final int AT_ONCE = 2;
     private static final int PART_BYTES = 64 << 10;
 
@@ -33,7 +33,7 @@ final class LargeResponses {
     private final Function<ResponseBuilder, Response> withHeaders;
     private final StreamIntervals intervals;
 
-    LargeResponses(Function<ResponseBuilder, Response> withHeaders, StreamIntervals intervals) {
+    LargeResponseSender(Function<ResponseBuilder, Response> withHeaders, StreamIntervals intervals) {
         this.withHeaders = withHeaders;
         this.intervals = intervals;
     }

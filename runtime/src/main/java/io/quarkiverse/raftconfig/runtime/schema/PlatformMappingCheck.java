@@ -10,8 +10,11 @@ import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 
-/** SmallRye Config must be able to build a mapping of Quarkus or of an extension, and the rules of that extension must hold. */
-record PlatformCheck(ConfigClass mapping, AffectedNames affected, PropertyDependents dependents,
+/**
+ * Checks that SmallRye Config can still build a mapping of Quarkus or of an extension, and that the rules of that extension are
+ * met.
+ */
+record PlatformMappingCheck(ConfigClass mapping, AffectedNames affected, PropertyDependents dependents,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override

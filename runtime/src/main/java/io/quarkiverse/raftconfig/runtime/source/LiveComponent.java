@@ -7,7 +7,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 
 /** A part of the application that gets new values while it runs, such as its live values or its beans. Thread-safe. */
-public interface LivePart {
+public interface LiveComponent {
     /**
      * Begins to use {@code state}, or a later one. Called on the notifier thread, possibly more than once for a state.
      *

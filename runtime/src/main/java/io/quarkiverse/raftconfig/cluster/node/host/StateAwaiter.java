@@ -9,18 +9,18 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until this node itself shows what is asked for: an applied entry, a revision, or anything else. Each wait completes
- * with null if it is shown, else with the reason why the wait ended. Lives on the loop.
+ * Waits until the state of this node meets a condition, such as an applied entry or a revision. Each wait completes with null
+ * on success, else with the reason why it ended. Lives on the loop.
  */
-public final class StateWaits {
+public final class StateAwaiter {
     private final OpenRequests open;
-    private final OrderedTasks byIndex = new OrderedTasks();
-    private final OrderedTasks byRevision = new OrderedTasks();
+    private final ThresholdTaskQueue byIndex = new ThresholdTaskQueue();
+    private final ThresholdTaskQueue byRevision = new ThresholdTaskQueue();
     private final Set<Runnable> checks = new LinkedHashSet<>();
     private long appliedIndex;
     private long revision;
 
-    public StateWaits(RequestDeadlines deadlines) {
+    public StateAwaiter(RequestDeadlines deadlines) {
         this.open = new OpenRequests(deadlines);
     }
 
@@ -32,12 +32,13 @@ public final class StateWaits {
         return until(wanted, revision, byRevision, deadlineMillis);
     }
 
-    private CompletableFuture<@Nullable String> until(long wanted, long reached, OrderedTasks tasks, long deadlineMillis) {
+    private CompletableFuture<@Nullable String> until(long wanted, long reached, ThresholdTaskQueue tasks,
+            long deadlineMillis) {
         if (reached >= wanted) {
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<@Nullable String> wait = begin(deadlineMillis);
-        OrderedTasks.Slot slot = tasks.add(wanted, () -> wait.complete(null));
+        ThresholdTaskQueue.Slot slot = tasks.add(wanted, () -> wait.complete(null));
         var unused = wait.whenComplete((reason, failure) -> tasks.remove(slot));
         return wait;
     }

@@ -45,7 +45,7 @@ import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.source.ProfileView;
 import io.quarkiverse.raftconfig.runtime.uses.HeldValues;
@@ -60,20 +60,20 @@ import io.quarkus.arc.InstanceHandle;
 import io.smallrye.config.SmallRyeConfig;
 
 /** The last {@link StartPhase}: writes on this node, the HTTP API and other nodes can ask the application about values. */
-record ApplicationPhase(ConfigPhase configPhase, PropertyDependents dependents, PropertyReaderFinder readers,
+record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents dependents, PropertyReaderFinder readers,
         PropertyUsageAnalyzer usageAnalyzer, HeldValues held,
         OutdatedValueFinder outdatedValueFinder, OverrideResolver overrideResolver,
         HypotheticalConfig hypothetical) implements StartPhase {
 
-    static ApplicationPhase of(ConfigPhase configPhase) {
-        SourcePhase sourcePhase = configPhase.sourcePhase();
+    static ApplicationReadyPhase of(ConfigReadyPhase configPhase) {
+        SourceReadyPhase sourcePhase = configPhase.sourcePhase();
         Schema schema = sourcePhase.schema();
         SmallRyeConfig config = configPhase.config();
         NameRules names = sourcePhase.embedded().nameRules();
         ConfigReadTracker tracker = sourcePhase.reads();
         PropertyDependents dependents = new PropertyDependents(schema, config, sourcePhase.source(), tracker,
-                ApplicationPhase::extensions);
-        PropertyReaderFinder readers = new PropertyReaderFinder(schema, tracker, dependents, configPhase.parts(),
+                ApplicationReadyPhase::extensions);
+        PropertyReaderFinder readers = new PropertyReaderFinder(schema, tracker, dependents, configPhase.components(),
                 sourcePhase.attempt().first().hypothetical(), sourcePhase.earlyClasses(),
                 config.getConfigMapping(RaftConfigBuildTimeConfig.class).holdsNames());
         PropertyUsageAnalyzer usageAnalyzer = new PropertyUsageAnalyzer(schema, tracker, dependents, readers, names,
@@ -89,7 +89,7 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyDependents dependents, 
         if (tie != null) {
             RaftConfigLog.LOG.sameOrdinal(String.valueOf(tie.source()), tie.ordinal(), tie.name());
         }
-        return new ApplicationPhase(configPhase, dependents, readers, usageAnalyzer,
+        return new ApplicationReadyPhase(configPhase, dependents, readers, usageAnalyzer,
                 new HeldValues(schema, dependents, readers, hypothetical), outdatedValueFinder, overrideResolver, hypothetical);
     }
 
@@ -100,12 +100,12 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyDependents dependents, 
                 : beans.listAll(ExtensionConfigValidator.class).stream().map(InstanceHandle::get).toList();
     }
 
-    SourcePhase sourcePhase() {
+    SourceReadyPhase sourcePhase() {
         return configPhase.sourcePhase();
     }
 
-    LiveParts parts() {
-        return configPhase.parts();
+    LiveComponentRegistry components() {
+        return configPhase.components();
     }
 
     /** Created on demand, because the application's validator is slow to create. */
@@ -145,7 +145,7 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyDependents dependents, 
     BuildInstances condition() {
         String id = sourcePhase().embedded().id();
         Map<FailedReader, List<String>> failed = new HashMap<>();
-        parts().rejections().forEach(rejection -> failed
+        components().rejections().forEach(rejection -> failed
                 .computeIfAbsent(new FailedReader(rejection.place(), rejection.reason()), reader -> new ArrayList<>())
                 .addAll(rejection.names()));
         StartupValues values = sourcePhase().values();
@@ -169,14 +169,15 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyDependents dependents, 
 
     /** From now on, other nodes can ask whether the application can use new values. */
     void answerOtherNodes() {
-        SourcePhase sourcePhase = sourcePhase();
+        SourceReadyPhase sourcePhase = sourcePhase();
         EmbeddedNode embedded = sourcePhase.embedded();
         Node node = embedded.node();
         Executor workers = task -> Arc.container().instance(CallingThread.class).get().others().execute(task);
         LocalApplication.Trials trials = new LocalApplication.Trials(usageAnalyzer, sourcePhase.view()::tries,
                 sourcePhase.values().areAll() ? TrialHealthMonitor.ofApplication(configPhase.liveValues(), node.limits())
                         : null);
-        LocalApplication application = new LocalApplication(build(), node, embedded.encryption(), parts(), this::evaluatorOf,
+        LocalApplication application = new LocalApplication(build(), node, embedded.encryption(), components(),
+                this::evaluatorOf,
                 this::condition, trials, workers, embedded::later);
         sourcePhase.source().hideTrialsFrom(new NonReloadableCreationDetector()::isOnThisThread);
         embedded.onNotifier(() -> {
@@ -195,7 +196,7 @@ record ApplicationPhase(ConfigPhase configPhase, PropertyDependents dependents, 
 
     /** Called after the last observer of the start. From now on, counts reads, and notes when beans are created. */
     void startHasEnded(Executor workers) {
-        SourcePhase sourcePhase = sourcePhase();
+        SourceReadyPhase sourcePhase = sourcePhase();
         Node node = sourcePhase.node();
         sourcePhase.attempt().succeeded();
         usageAnalyzer.startHasEnded(task -> NodeEventLoop.unlessStopped(() -> workers.execute(task)));

@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
 import io.quarkiverse.raftconfig.runtime.settings.PrefixRightsSettings;
 import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
-import io.quarkiverse.raftconfig.runtime.source.LiveParts;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkiverse.raftconfig.runtime.source.LogLevels;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
@@ -30,14 +30,15 @@ import io.smallrye.config.SmallRyeConfig;
  *
  * @param classes loads the application's classes
  */
-record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader classes, LiveValues liveValues,
-        LiveParts parts, SettingWarnings settingWarnings) implements StartPhase {
+record ConfigReadyPhase(SourceReadyPhase sourcePhase, SmallRyeConfig config, ClassLoader classes, LiveValues liveValues,
+        LiveComponentRegistry components, SettingWarnings settingWarnings) implements StartPhase {
 
     /**
      * @param validator checks the constraints of live mappings
      * @throws ConfigurationException if {@code config} has settings of this node that were not visible when the node started
      */
-    static ConfigPhase of(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader classes, ConfigValidator validator) {
+    static ConfigReadyPhase of(SourceReadyPhase sourcePhase, SmallRyeConfig config, ClassLoader classes,
+            ConfigValidator validator) {
         protectReferences(sourcePhase, config);
         rejectLateSettings(sourcePhase, config);
         Supplier<StateWithTrial> state = sourcePhase.values().state();
@@ -45,18 +46,19 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
                 validator);
         RaftConfigSource source = sourcePhase.source();
         List<String> profiles = source.profiles(config);
-        LiveParts parts = new LiveParts(state, profiles, sourcePhase.embedded()::onNotifier, liveValues,
+        LiveComponentRegistry components = new LiveComponentRegistry(state, profiles, sourcePhase.embedded()::onNotifier,
+                liveValues,
                 new LogLevels(config, source),
                 new UnreadableSecrets(sourcePhase, profiles, name -> source.without(() -> config.getConfigValue(name)),
                         () -> config.getPropertyNames().iterator()));
         sourcePhase.afterEachChange(after -> {
-            var unused = parts.update(after);
+            var unused = components.update(after);
         });
-        var unused = parts.update(state.get());
+        var unused = components.update(state.get());
         SettingWarnings missed = new SettingWarnings(sourcePhase.embedded(), name(sourcePhase, config), profiles);
         // Logs them at the start.
         missed.find();
-        return new ConfigPhase(sourcePhase, config, classes, liveValues, parts, missed);
+        return new ConfigReadyPhase(sourcePhase, config, classes, liveValues, components, missed);
     }
 
     /** The name of the application. */
@@ -64,7 +66,7 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
         return name(sourcePhase, config);
     }
 
-    private static String name(SourcePhase sourcePhase, SmallRyeConfig config) {
+    private static String name(SourceReadyPhase sourcePhase, SmallRyeConfig config) {
         return sourcePhase.embedded().settings().application()
                 .or(() -> config.getOptionalValue("quarkus.application.name", String.class)).orElse("application");
     }
@@ -78,7 +80,7 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
      * Finds the names to which settings refer. Those of security settings become protected. Warns if there are values of
      * such names: an older version may have stored them.
      */
-    private static void protectReferences(SourcePhase sourcePhase, SmallRyeConfig config) {
+    private static void protectReferences(SourceReadyPhase sourcePhase, SmallRyeConfig config) {
         NameRules names = sourcePhase.embedded().nameRules();
         SecuritySettingsInterceptor.readAll(config.getPropertyNames().iterator(), config::getConfigValue);
         sourcePhase.source().protectedNamesChanged();
@@ -104,7 +106,7 @@ record ConfigPhase(SourcePhase sourcePhase, SmallRyeConfig config, ClassLoader c
         }
     }
 
-    private static void rejectLateSettings(SourcePhase sourcePhase, SmallRyeConfig config) {
+    private static void rejectLateSettings(SourceReadyPhase sourcePhase, SmallRyeConfig config) {
         // Otherwise a setting whose expression refers to a replicated property would seem to have been set too late.
         sourcePhase.source().without(() -> SettingsReader.names().stream().map(config::getConfigValue).toList())
                 .forEach(setting -> rejectIfLate(setting, sourcePhase.embedded()));

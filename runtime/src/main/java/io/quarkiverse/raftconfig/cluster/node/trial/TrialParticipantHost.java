@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.cluster.trial.TrialParticipant;
 /**
  * Carries out what {@link TrialParticipant} decides: lets the local application try values and check its health. Thread-safe.
  */
-public final class ParticipantHost {
+public final class TrialParticipantHost {
     private static final long TICK_MILLIS = 1_000;
     /** The stored value may arrive later than the end of its trial. */
     private static final long WRITTEN_MILLIS = 5_000;
@@ -35,7 +35,7 @@ public final class ParticipantHost {
      * @param node its name
      * @param number random
      */
-    public ParticipantHost(String node, long number, NodeEventLoop loop) {
+    public TrialParticipantHost(String node, long number, NodeEventLoop loop) {
         this.node = node;
         this.number = number;
         this.loop = loop;

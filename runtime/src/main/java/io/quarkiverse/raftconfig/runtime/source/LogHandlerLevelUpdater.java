@@ -23,7 +23,7 @@ import io.smallrye.config.ConfigValue;
  * Gives the root handlers of Quarkus the levels that the configuration has now. {@code SecuritySettingsInterceptor}
  * keeps each at or below the deployed one. Not thread-safe.
  */
-final class HandlerLevels {
+final class LogHandlerLevelUpdater {
 
     private static final Map<String, Class<? extends Handler>> KINDS = Map.of("console", ConsoleHandler.class, "file",
             FileHandler.class, "syslog", SyslogHandler.class, "socket", SocketHandler.class);
@@ -34,7 +34,7 @@ final class HandlerLevels {
     /** The kinds whose level is a stored value. */
     private final Set<String> stored = new HashSet<>();
 
-    HandlerLevels(Function<String, ConfigValue> config) {
+    LogHandlerLevelUpdater(Function<String, ConfigValue> config) {
         this.config = config;
     }
 

@@ -24,17 +24,18 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
-import io.quarkiverse.raftconfig.runtime.source.LivePart;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponent;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
 import io.quarkus.arc.ManagedContext;
 
 /**
- * Brings settings and {@link ConfigScoped} beans to the newest state. It has threads of its own, which exist only while there
- * is work: if a bad timeout has used up the workers of the application, the change that corrects it must still arrive.
+ * Schedules the work that brings settings and {@link ConfigScoped} beans to the newest state. It has threads of its own, which
+ * exist only while there is work: if a bad timeout has used up the workers of the application, the change that corrects it must
+ * still arrive.
  */
 @Singleton
-public class LiveUpdates implements LivePart {
+public class ReloadScheduler implements LiveComponent {
     private static final long THREAD_SECONDS = 5;
     /** How long the start waits for beans that the application would have started without. */
     private static final int START_SECONDS_MAX = 10;
@@ -54,7 +55,7 @@ public class LiveUpdates implements LivePart {
     /** Completed by the cycle after it. */
     private @Nullable CompletableFuture<Void> waiting;
 
-    LiveUpdates() {
+    ReloadScheduler() {
         timer.setKeepAliveTime(THREAD_SECONDS, TimeUnit.SECONDS);
         timer.allowCoreThreadTimeOut(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);

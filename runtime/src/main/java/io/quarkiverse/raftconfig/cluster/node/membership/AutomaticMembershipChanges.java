@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.host.HostParts;
-import io.quarkiverse.raftconfig.cluster.node.host.NodePart;
+import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
+import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
@@ -33,7 +33,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * data, removes members that are gone for long, lets learners vote in their place, and promotes learners while there are too
  * few voters. Lives on the loop.
  */
-final class AutomaticChanges extends NodePart {
+final class AutomaticMembershipChanges extends NodeComponent {
     private static final int PAUSE_MILLIS = 50;
     private static final int TIMEOUT_MILLIS = 10_000;
     /** After a failure. */
@@ -51,12 +51,12 @@ final class AutomaticChanges extends NodePart {
     /** The last learner that could not be promoted. */
     private @Nullable ReplicaId notPromoted;
 
-    AutomaticChanges(HostParts parts, MembershipRequests requests, LastSeenTracker lastSeen) {
-        super(parts);
+    AutomaticMembershipChanges(SharedNodeServices services, MembershipRequests requests, LastSeenTracker lastSeen) {
+        super(services);
         this.requests = requests;
         this.lastSeen = lastSeen;
-        this.settings = parts.settings().membership();
-        this.listed = parts.settings().members().keySet();
+        this.settings = services.settings().membership();
+        this.listed = services.settings().members().keySet();
     }
 
     /** To be called with every step; a leader takes at least one per heartbeat interval. */

@@ -7,8 +7,8 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 
-/** The library of an extension must be able to parse the value of {@code setting}. */
-record ValueCheck(String setting, ExtensionConfigValidator.ValueRule rule, AffectedNames affected,
+/** Checks that the library of an extension can parse the value of {@code setting}. */
+record ExtensionValueCheck(String setting, ExtensionConfigValidator.ValueRule rule, AffectedNames affected,
         HypotheticalConfig config) implements StartupCheck {
 
     @Override
