@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -17,10 +18,12 @@ import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.Response;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.client.StoreSettings;
+import io.quarkiverse.raftconfig.cli.report.Remedies;
 import io.quarkiverse.raftconfig.cli.report.WriteReport;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -64,6 +67,7 @@ final class CommandContext {
     private final Terminal terminal;
     private final Map<String, String> environment;
     private @Nullable StoreClient store;
+    private Remedies remedies = new Remedies(Set.of());
 
     CommandContext(Terminal terminal, Map<String, String> environment) {
         this.terminal = terminal;
@@ -73,6 +77,15 @@ final class CommandContext {
 
     Terminal terminal() {
         return terminal;
+    }
+
+    /** Called when the arguments are parsed. */
+    void select(CommandSpec subcommand) {
+        remedies = new Remedies(subcommand.optionsMap().keySet());
+    }
+
+    Remedies remedies() {
+        return remedies;
     }
 
     /** The store of {@code --store}. */
@@ -138,7 +151,7 @@ final class CommandContext {
     }
 
     void showWrite(Json response) {
-        show(response, () -> WriteReport.of(response));
+        show(response, () -> WriteReport.of(response, remedies));
     }
 
     void showSaved(Response download, Path file) {

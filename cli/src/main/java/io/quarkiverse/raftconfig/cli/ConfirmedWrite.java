@@ -55,7 +55,7 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
                 if (isEmpty(preview)) {
                     return preview.with("dryRun", null).with("revision", Long.valueOf(revision));
                 } else if (!actions(preview).equals(confirmed)) {
-                    context.confirm(WriteReport.of(preview), "Make these changes in " + store.name() + "?");
+                    context.confirm(WriteReport.of(preview, context.remedies()), "Make these changes in " + store.name() + "?");
                     confirmed = actions(preview);
                     deadline = store.deadline();
                 }

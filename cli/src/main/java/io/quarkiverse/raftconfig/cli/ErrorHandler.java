@@ -25,6 +25,8 @@ record ErrorHandler(
         } catch (CommandFailure failure) {
             return report(failure);
         }
+        List<CommandLine> commands = parsed.asCommandLineList();
+        context.select(commands.get(commands.size() - 1).getCommandSpec());
         return new CommandLine.RunLast().execute(parsed);
     }
 
@@ -68,7 +70,7 @@ record ErrorHandler(
     private int report(CommandFailure failure) {
         context.terminal().note(failure.lines());
         if (!failure.problem().isMissing()) {
-            context.terminal().note(ProblemReport.of(failure.problem()));
+            context.terminal().note(ProblemReport.of(failure.problem(), context.remedies()));
             context.show(failure.problem(), List::of);
         }
         return failure.exitCode().number();

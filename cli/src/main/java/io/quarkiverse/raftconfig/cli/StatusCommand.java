@@ -8,6 +8,7 @@ import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.client.Response;
 import io.quarkiverse.raftconfig.cli.report.StatusReport;
 import picocli.CommandLine.Command;
 
@@ -38,7 +39,7 @@ final class StatusCommand implements Callable<Integer> {
             return context.store().send(Request.get("nodes", id, "status").withoutTimeout()).json();
         } catch (CommandFailure failure) {
             return Json.EMPTY.with("nodeId", id).with("problem",
-                    failure.problem().isMissing() ? failure.getMessage() : failure.problem().text("detail"));
+                    failure.problem().isMissing() ? failure.getMessage() : Response.messageOf(failure.problem()));
         }
     }
 

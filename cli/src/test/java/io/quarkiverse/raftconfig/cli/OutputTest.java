@@ -53,13 +53,13 @@ class OutputTest {
     }
 
     @Test
-    void anErrorIsEscapedAndNamesTheOptionsOfTheCommand() {
+    void anErrorIsEscaped() {
         store.answer(FakeStore.of(409, "application/problem+json", """
-                {"type":"urn:raft-config:problem:conflict","detail":"Add drift=keep or unchecked=accept",
+                {"type":"urn:raft-config:problem:conflict","detail":"Nothing was imported",
                  "drift":[{"name":"x","kind":"WRITTEN","by":"\\u001b[2J","revision":4,"at":"noon"}]}"""));
 
         assertThat(user.run("set", "x", "1").failure(1)).isEqualTo("""
-                Add --drift=keep or --force.
+                Nothing was imported.
 
                 Changed by others:
                 ! x was written by <U+001B>[2J in revision 4 at noon

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.cli.client;
 
 import java.io.IOException;
+import java.util.stream.Collectors;
 
 /** A complete response. */
 public final class Response {
@@ -24,6 +25,18 @@ public final class Response {
         // A proxy may have changed the ETag to W/"042" or "42-gzip".
         String revision = etag.isEmpty() ? "" : etag.replaceFirst("\\D*0*(\\d+).*", "$1");
         return new Response(status, revision, body, type.contains("json") && body.length > 0 ? Json.parse(body) : Json.MISSING);
+    }
+
+    /**
+     * What is wrong, in one line. Unlike {@code detail}, it has no hints for users of the HTTP API. A store of an earlier
+     * version sends only {@code detail}.
+     */
+    public static String messageOf(Json problem) {
+        if (problem.has("violations")) {
+            return problem.list("violations").stream().map(it -> it.text("field") + " " + it.text("message"))
+                    .collect(Collectors.joining("; "));
+        }
+        return problem.text(problem.has("message") ? "message" : "detail");
     }
 
     public String revision() {

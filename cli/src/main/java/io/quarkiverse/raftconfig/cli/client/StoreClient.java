@@ -59,7 +59,7 @@ public final class StoreClient {
                             : rejected(response);
                 }
                 reasons.put(address,
-                        response.isProblem() ? response.json().text("detail") : "HTTP status " + response.status());
+                        response.isProblem() ? Response.messageOf(response.json()) : "HTTP status " + response.status());
                 isLost = response.status() != 429 && !(response.status() == 503 && response.isProblem());
                 hasReached = true;
             } catch (IOException e) {
@@ -122,7 +122,7 @@ public final class StoreClient {
         List<String> lines = lines("The outcome is unknown: the change may have been made. To check, run: "
                 + request.howToCheck(), reasons);
         if (!laterProblem.isMissing()) {
-            lines.add("The store rejected the retry: " + laterProblem.text("detail"));
+            lines.add("The store rejected the retry: " + Response.messageOf(laterProblem));
         }
         return new CommandFailure(ExitCode.OUTCOME_UNKNOWN, lines, Json.MISSING);
     }

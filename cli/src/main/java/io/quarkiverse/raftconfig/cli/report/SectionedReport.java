@@ -32,11 +32,18 @@ final class SectionedReport {
         add(heading, warnings, it -> "! " + it);
     }
 
-    /** Shows each reason once, because most properties of a file may have the same one. */
-    void warnByReason(String heading, List<Json> entries, String nameField, String reasonField) {
+    /**
+     * Shows each reason once, with its remedies, because most properties of a file may have the same one.
+     *
+     * @param textField has the message of an entry
+     */
+    void warnByReason(String heading, List<Json> entries, Function<Json, String> subject, String textField, Remedies remedies) {
         Map<String, List<String>> names = new LinkedHashMap<>();
-        entries.forEach(it -> names.computeIfAbsent(OptionNames.in(it.text(reasonField)), reason -> new ArrayList<>())
-                .add(OptionNames.ofField(it.text(nameField))));
+        for (Json entry : entries) {
+            String remedy = remedies.of(entry);
+            String reason = entry.text(textField) + (remedy.isEmpty() ? "" : "." + remedy);
+            names.computeIfAbsent(reason, it -> new ArrayList<>()).add(subject.apply(entry));
+        }
         List<String> warnings = new ArrayList<>();
         names.forEach((reason, all) -> {
             if (all.size() == 1) {

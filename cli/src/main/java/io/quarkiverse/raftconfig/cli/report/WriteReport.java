@@ -11,14 +11,15 @@ public final class WriteReport {
     private WriteReport() {
     }
 
-    public static List<String> of(Json response) {
+    public static List<String> of(Json response, Remedies remedies) {
         List<Json> changes = changes(response);
         SectionedReport report = new SectionedReport(summary(response, changes.size()));
         report.add("Changed by others", response.list("drift"), ChangeLines::drift);
         report.warn("Secrets that the store lacks", response.texts("missingSecrets"));
         report.warn("Applications that could not check the values", response.texts("unchecked"));
         report.warn("Applications that could not make all checks", response.texts("partlyChecked"));
-        report.warnByReason("An application could no longer start", response.list("startProblems"), "name", "message");
+        report.warnByReason("An application could no longer start", response.list("startProblems"), it -> it.text("name"),
+                "message", remedies);
         report.warn("Not in use yet", notInUse(response));
         List<Json> remaining = changes.stream().filter(it -> it.has("remaining")).map(it -> it.at("remaining")).toList();
         List<String> kept = new ArrayList<>(
@@ -31,7 +32,7 @@ public final class WriteReport {
         report.add("Changes", changes, ChangeLines::of);
         report.add("Tried on", response.at("trial").list("instances"),
                 it -> "= " + it.text("application") + " on " + it.text("node") + ": " + it.text("text"));
-        report.warnByReason("Left out", response.list("skipped"), "name", "reason");
+        report.warnByReason("Left out", response.list("skipped"), it -> it.text("name"), "reason", remedies);
         report.add("Same value, written again to record the source", response.texts("confirmed"), it -> "= " + it);
         return report.lines();
     }

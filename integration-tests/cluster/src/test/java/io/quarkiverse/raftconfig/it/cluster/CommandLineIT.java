@@ -10,6 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -177,6 +179,53 @@ class CommandLineIT {
 
         assertThat(HOME.resolve("flags.yaml")).content().contains("flags:", "sale:");
         assertThat(SHELL.run(apply + "flags.yaml --format flagd --dry-run --exit-code").success()).contains("no changes");
+    }
+
+    @Test
+    void suggestsTheSameOptionsIfEveryMessageIsReworded() throws IOException {
+        // given a secret, an applied file of which one value was changed by hand, and other files
+        SHELL.run("""
+                export RAFT_CONFIG_STORE=production
+                echo canary | raft-config set key --app words --secret
+                printf 'a=1\\nb=1\\n' > words.properties
+                raft-config apply words.properties --app words --source git --unused accept --force --yes
+                raft-config set a 2 --app words --force
+                echo c=1 > other.properties
+                printf 'c=1\\nquarkus.http.port=1\\n' > protected.properties
+                echo '{"flags": {"f": {"state": "ENABLED", "variants": {"on": true}, "defaultVariant": "on"}}}' > words.json
+                """).success();
+        String apply = "apply --app words --yes --force --unused accept ";
+
+        // when the command is rejected, then the wording of the store changes neither its exit code nor its options
+        try (RewordingProxy proxy = new RewordingProxy(PRODUCTION.replicas().get(0).uri())) {
+            assertRejected(proxy, "set c 1 --app words", 1, "--force");
+            assertRejected(proxy, "set key 1 --app words --force", 1, "--secret", "--stdin");
+            assertRejected(proxy, "set c 1 --app words --force --unjudged accept", 1, "--unjudged", "--trial");
+            assertRejected(proxy, "set limits.c 1 --approval none", 1, "--comment");
+            assertRejected(proxy, "get c --app words", 5);
+            assertRejected(proxy, "apply other.properties --mode merge --yes", 1, "--skip=refused", "--unused=accept");
+            assertRejected(proxy, apply + "words.properties --source git", 1, "--drift=keep", "--drift=overwrite");
+            assertRejected(proxy, apply + "other.properties --drift overwrite --max-removals 1", 1, "--max-removals",
+                    "--max-removals=2");
+            assertRejected(proxy, apply + "protected.properties --mode merge", 1, "--skip=refused");
+            assertRejected(proxy, apply + "words.json", 1, "--format=flagd");
+        }
+    }
+
+    /** Runs {@code command} in production, directly and through the proxy. */
+    private static void assertRejected(RewordingProxy proxy, String command, int exitCode, String... options) {
+        String original = SHELL.run("raft-config " + command + " --store production").failure(exitCode);
+        String reworded = SHELL.run("raft-config " + command + " --store " + proxy.url()).failure(exitCode);
+
+        assertThat(optionsIn(original)).as(original).containsExactly(options);
+        assertThat(optionsIn(reworded)).as(reworded).containsExactly(options);
+        assertThat(reworded).contains(RewordingProxy.TEXT);
+        assertThat(original).as("a parameter, a header or a method")
+                .doesNotContainPattern("\\s[a-zA-Z]+=|If-Match|WriteOptions|curl");
+    }
+
+    private static List<String> optionsIn(String output) {
+        return Pattern.compile("--[a-z-]+(=\\w+)?").matcher(output).results().map(MatchResult::group).toList();
     }
 
     @Test

@@ -1,0 +1,114 @@
+package io.quarkiverse.raftconfig.cli.report;
+
+import static java.util.Map.entry;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+
+/**
+ * What a user of the command can do about a rejection. The message of the store says what is wrong, and may change. So a remedy
+ * is chosen by the {@code code} of the reason alone. A reason without a known code gets none.
+ *
+ * @param options the names of the options of the running subcommand. A remedy that names any other option is left out
+ */
+public record Remedies(Set<String> options) {
+    private static final String ACCEPT_UNREADABLE = "An administrator can go on anyway, with --unreadable=accept.";
+    private static final String LIST_PROPOSALS = "raft-config proposals lists the open proposals.";
+
+    /** A name in braces stands for that argument of the reason. */
+    static final Map<String, List<String>> BY_CODE = Map.ofEntries(
+            // Names
+            remedy("name-reserved", "To plan its change, add --at or --for."),
+            remedy("needs-application", "Add --app."),
+            remedy("unconfirmed-setting", "To store it anyway, add --unknown=accept."),
+            remedy("unknown-name", "To store it for a later release, add --unknown=accept."),
+            remedy("unused-name", "To import it anyway, add --unused=accept."),
+            remedy("unchecked", "To store the values anyway, add --force."),
+            // Secrets
+            remedy("must-be-secret", "To write it as a secret, add --secret, and pass the value on standard input."),
+            remedy("secret-exists", "To overwrite it, pass the value with --secret or --stdin."),
+            remedy("secret-withheld", "To store it for one application, use --app and --secret.", ACCEPT_UNREADABLE),
+            remedy("secret-uncovered", ACCEPT_UNREADABLE),
+            remedy("secret-unreadable", ACCEPT_UNREADABLE),
+            // Trials
+            remedy("trial-required", "Add --trial.", "An administrator can write it at once, with --trial=none and --comment."),
+            remedy("trial-required-later", "Make the change when it is due, with --trial instead of --at.",
+                    "An administrator can plan it, with --trial=none and --comment."),
+            remedy("trial-unjudged", "To write the values anyway, add --unjudged=accept."),
+            remedy("needs-trial", "Add --trial."),
+            // Approvals
+            remedy("approval-unavailable", "An administrator can write it at once, with --approval=none and --comment."),
+            remedy("own-proposal", "In an emergency, an administrator can write without approval: see raft-config help set."),
+            remedy("name-of-proposal", LIST_PROPOSALS),
+            remedy("proposal-outdated", LIST_PROPOSALS),
+            // Tokens
+            remedy("no-such-token", "raft-config token list --app {application} lists its tokens."),
+            // Imports
+            remedy("partly-importable", "To import the other properties, add --skip=refused."),
+            remedy("too-many-removals", "If that is intended, add --max-removals={count}."),
+            remedy("drift", "To leave these properties alone, add --drift=keep.", "To overwrite them, add --drift=overwrite."),
+            remedy("profile-required", "Add --profile={profiles}, or --profile=prod if you want the values for prod."),
+            remedy("file-is-flagd", "Import it with --format=flagd."),
+            remedy("file-looks-like-yaml", "Add --format=yaml, or --format=properties if it is a .properties file."),
+            remedy("file-looks-like-json", "If it is configuration, add --format=json."),
+            remedy("file-is-listing", "To get a file, use raft-config export."),
+            remedy("file-for-other-profiles", "Check --profile."),
+            remedy("file-for-some-profiles", "Import it with --mode=merge, or with a prefix such as --prefix=%dev."));
+
+    /** The options that set a parameter of the HTTP API. */
+    private static final Map<String, String> BY_PARAMETER = Map.ofEntries(entry("application", "--app"), entry("at", "--at"),
+            entry("until", "--for"), entry("comment", "--comment"), entry("trial", "--trial"), entry("unjudged", "--unjudged"),
+            entry("leaveOut", "--leave-out"), entry("maxRemovals", "--max-removals"), entry("profile", "--profile"),
+            entry("format", "--format"));
+
+    private static final Pattern OPTION = Pattern.compile("--[a-z-]+");
+    private static final Pattern ARGUMENT = Pattern.compile("\\{(\\w+)}");
+
+    private static Map.Entry<String, List<String>> remedy(String code, String... sentences) {
+        return entry(code, List.of(sentences));
+    }
+
+    /**
+     * The sentences that follow the message of {@code reason}, each after a space; empty if there are none.
+     *
+     * @param reason a problem, a violation, or an entry of {@code skipped} or {@code startProblems}
+     */
+    String of(Json reason) {
+        Json arguments = reason.at("arguments");
+        List<String> sentences = new ArrayList<>();
+        for (String sentence : BY_CODE.getOrDefault(reason.text("code"), List.of())) {
+            if (isPossible(sentence)) {
+                sentences.add(
+                        ARGUMENT.matcher(sentence).replaceAll(it -> Matcher.quoteReplacement(arguments.text(it.group(1)))));
+            }
+        }
+        if (!sentences.isEmpty() && arguments.isTrue("forwarded")) {
+            sentences.add("This node is a follower, so also name a member in --store.");
+        }
+        return sentences.isEmpty() ? "" : " " + String.join(" ", sentences);
+    }
+
+    private boolean isPossible(String sentence) {
+        return OPTION.matcher(sentence).results().map(MatchResult::group).allMatch(options::contains);
+    }
+
+    /**
+     * What the user has to correct, in the terms of the command.
+     *
+     * @param field of a violation: a parameter, or the name of a property
+     */
+    String subject(String field) {
+        String option = BY_PARAMETER.get(field);
+        if (option != null && options.contains(option)) {
+            return option;
+        }
+        return field.equals("body") ? "The file" : field;
+    }
+}
