@@ -8,6 +8,9 @@ import static org.awaitility.Durations.ONE_MINUTE;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 
+import java.util.List;
+import java.util.Map;
+
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,19 @@ class DeployedValuesTest {
         await().atMost(ONE_MINUTE).until(() -> when().get("/q/health/ready").statusCode() == 200);
         when().get("/q/health/group/raft-config").then().statusCode(503)
                 .body("checks[0].data.reason", containsString("waiting for a node that it can follow"));
+    }
+
+    @Test
+    void showsTheFieldsOfAMemberWithEmptyValues() {
+        assertThat(when().get("/q/health/started").jsonPath().<String, Object> getMap("checks[0].data")).containsAllEntriesOf(
+                Map.of("role", "OBSERVER", "leader", "", "term", 0, "commitIndex", 0, "lastApplied", 0, "revision", 0,
+                        "voters", 0, "reachableVoters", 0));
+        assertThat(when().get("/raft-config/v1/status").jsonPath().<String, Object> getMap(""))
+                .containsAllEntriesOf(Map.of("term", 0, "snapshotIndex", 0, "featureLevel", 1, "place", "BLANK",
+                        "changingMembership", false, "peers", List.of()))
+                .containsEntry("leader", null).containsKeys("membership", "committedMembership", "ageMillis");
+        when().get("/raft-config/v1/members").then().statusCode(200).header("ETag", "\"0\"").body(equalTo("""
+                {"index":0,"joint":false,"members":[],"changing":false,"committed":{"index":0,"joint":false,"members":[]}}"""));
     }
 
     @Test
