@@ -10,7 +10,6 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 
 import io.quarkiverse.raftconfig.it.cluster.Replica;
@@ -102,8 +101,7 @@ class ConsoleClusterIT {
             alice.button("Save").click();
 
             // then the page reports it, at the top and perhaps also for the value
-            assertThat(alice.page().getByText("The application does not answer.").first())
-                    .isVisible(new LocatorAssertions.IsVisibleOptions().setTimeout(40_000));
+            alice.sees("The application does not answer.");
         } finally {
             own.resume();
         }

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
 
@@ -170,7 +169,7 @@ class ConsoleEditsIT {
         CONSOLE.nodes().put("bob", "edits.cause", "1");
 
         // then the value can be saved
-        assertThat(alice.button("Save")).isEnabled(new LocatorAssertions.IsEnabledOptions().setTimeout(15_000));
+        assertThat(alice.button("Save")).isEnabled();
         alice.doesNotSee("needs edits.cause");
         alice.button("Discard").click();
     }

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.assertions.LocatorAssertions;
 
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -21,9 +20,6 @@ class ConsoleEffectsIT {
     private static final String STARTUP_VALUES = "QUARKUS_RAFT_CONFIG_STARTUP_VALUES";
     private static final String HOST = "QUARKUS_RAFT_CONFIG_FOLLOWERS_HOST";
     private static final String PORT = "QUARKUS_RAFT_CONFIG_FOLLOWERS_PORT";
-    /** The page asks the nodes again after some seconds. */
-    private static final double ANSWER_MILLIS_MAX = 60_000;
-
     @RegisterExtension
     static final Console CONSOLE = new Console();
 
@@ -52,7 +48,7 @@ class ConsoleEffectsIT {
             alice.sees("Saved as revision");
 
             // then she sees how many instances keep the old value, and where
-            awaitNote(alice, "3 of 5 instances use the old value until they restart.");
+            assertThat(note(alice)).hasText("3 of 5 instances use the old value until they restart.");
             assertThat(alice.page().getByText("keeps the old value in Receipt(thanks) until it restarts")).hasCount(2);
             assertThat(alice.page().getByText("uses this value")).hasCount(1);
 
@@ -60,9 +56,9 @@ class ConsoleEffectsIT {
             busy.stop();
             busy.start();
             nodes.deploy(nodes.others().get(1), PORT, null);
-            awaitNote(alice, "1 of 5 instances uses the old value until it restarts.");
+            assertThat(note(alice)).hasText("1 of 5 instances uses the old value until it restarts.");
             nodes.deploy(member, PORT, String.valueOf(port));
-            assertThat(note(alice)).hasCount(0, new LocatorAssertions.HasCountOptions().setTimeout(ANSWER_MILLIS_MAX));
+            assertThat(note(alice)).hasCount(0);
         } finally {
             member.unset(HOST);
             nodes.deploy(member, PORT, null);
@@ -167,9 +163,5 @@ class ConsoleEffectsIT {
 
     private static Locator note(Visitor visitor) {
         return visitor.page().locator(".applied .pending");
-    }
-
-    private static void awaitNote(Visitor visitor, String text) {
-        assertThat(note(visitor)).hasText(text, new LocatorAssertions.HasTextOptions().setTimeout(ANSWER_MILLIS_MAX));
     }
 }

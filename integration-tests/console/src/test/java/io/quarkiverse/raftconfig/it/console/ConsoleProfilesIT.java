@@ -9,16 +9,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /** Which value applies, if there are several: for profiles, and from other config sources. */
 class ConsoleProfilesIT {
-    /** The page asks the nodes again after some seconds. */
-    private static final double ANSWER_MILLIS_MAX = 60_000;
-
     @RegisterExtension
     static final Console CONSOLE = new Console();
 
@@ -78,7 +74,7 @@ class ConsoleProfilesIT {
         Replica other = nodes.others().get(0);
         nodes.deploy(other, "SHOP_BANNER", "Only here");
         try {
-            seesInTime(applied(alice), other.id() + " uses Only here from an environment variable");
+            assertThat(applied(alice)).containsText(other.id() + " uses Only here from an environment variable");
             assertThat(alice.page().locator(".uses")).containsText(other.id() + " uses another value: Only here");
 
             // and on that node, the page says that the stored value is not used, also before the user changes it
@@ -91,8 +87,8 @@ class ConsoleProfilesIT {
 
             // when that node is gone, then the others still say what they use
             other.kill();
-            seesInTime(applied(alice), "prod uses Sale stored here");
-            seesInTime(alice.page().locator(".uses"), other.id() + " did not answer");
+            assertThat(applied(alice)).containsText("prod uses Sale stored here");
+            assertThat(alice.page().locator(".uses")).containsText(other.id() + " did not answer");
         } finally {
             nodes.deploy(other, "SHOP_BANNER", null);
         }
@@ -100,10 +96,6 @@ class ConsoleProfilesIT {
 
     private static Locator applied(Visitor visitor) {
         return visitor.page().locator(".applied");
-    }
-
-    private static void seesInTime(Locator found, String text) {
-        assertThat(found).containsText(text, new LocatorAssertions.ContainsTextOptions().setTimeout(ANSWER_MILLIS_MAX));
     }
 
     private static void remove(String name) {

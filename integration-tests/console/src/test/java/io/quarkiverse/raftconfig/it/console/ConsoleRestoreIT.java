@@ -30,7 +30,7 @@ class ConsoleRestoreIT {
     @Test
     void anOpenConsoleShowsWhatWasRestored() throws Exception {
         try (Cluster cluster = Cluster.of(Path.of(System.getProperty("console.app")),
-                Path.of(System.getProperty("console.directory"), "restored"), Cluster.SMALL_JVM, 1)) {
+                Path.of(System.getProperty("console.directory"), "restored"), Nodes.JVM, 1)) {
             // given a backup, and a user who sees later changes
             cluster.start();
             Replica node = cluster.replicas().get(0);

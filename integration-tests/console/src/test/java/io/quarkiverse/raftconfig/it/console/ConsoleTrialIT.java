@@ -5,16 +5,10 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.assertions.LocatorAssertions;
-
 /** Trying a value on running instances before it is saved. */
 class ConsoleTrialIT {
     @RegisterExtension
     static final Console CONSOLE = new Console();
-
-    /** A trial takes 20 seconds, and each step may wait for late answers. */
-    private static final double TRIAL_MILLIS_MAX = 60_000;
 
     @Test
     void aValueIsSavedAfterAllInstancesHaveTriedIt() {
@@ -23,15 +17,15 @@ class ConsoleTrialIT {
         tryDiscount(alice, "30");
 
         // then she sees who uses it, and that it is saved in the end
-        seesInTime(alice, "[aria-current=step]", "One instance uses it");
-        seesInTime(alice, ".trial", "seconds left");
-        seesInTime(alice, "[aria-current=step]", "All use it");
-        seesInTime(alice, "[role=status]", "saved as revision");
+        sees(alice, "[aria-current=step]", "One instance uses it");
+        sees(alice, ".trial", "seconds left");
+        sees(alice, "[aria-current=step]", "All use it");
+        sees(alice, "[role=status]", "saved as revision");
         CONSOLE.nodes().allUse("30 % off");
 
         // and the history shows that
         alice.go("History");
-        seesInTime(alice, ".timeline > li", "tried first");
+        sees(alice, ".timeline > li", "tried first");
     }
 
     @Test
@@ -42,15 +36,15 @@ class ConsoleTrialIT {
 
         // when she tries one to which a check of the application objects, then she sees who does and why, and nothing is saved
         tryDiscount(alice, "90");
-        seesInTime(alice, "dialog .objected", "its health check margin is DOWN");
-        seesInTime(alice, "dialog .problem", "its health check margin is DOWN");
-        seesInTime(alice, "dialog .problem", "Nothing was saved.");
+        sees(alice, "dialog .objected", "its health check margin is DOWN");
+        sees(alice, "dialog .problem", "its health check margin is DOWN");
+        sees(alice, "dialog .problem", "Nothing was saved.");
         CONSOLE.nodes().allUse("10 % off");
 
         // when she tries another one and cancels, then all use the stored value again
         alice.dialogButton("Cancel").click();
         tryDiscount(alice, "40");
-        seesInTime(alice, "[aria-current=step]", "One instance uses it");
+        sees(alice, "[aria-current=step]", "One instance uses it");
         alice.dialogButton("Cancel").click();
         alice.sees("The trial was cancelled.");
         CONSOLE.nodes().allUse("10 % off");
@@ -70,7 +64,7 @@ class ConsoleTrialIT {
         bob.sees(
                 "This application does not declare checkout.timeout. If no other one does, the value is saved without a trial.");
         bob.dialogButton("Save 1 change").click();
-        seesInTime(bob, "[role=status]", "saved as revision");
+        sees(bob, "[role=status]", "saved as revision");
 
         // when an administrator leaves it out, then she must say why, and the history shows it
         Visitor alice = CONSOLE.visitor("alice");
@@ -99,8 +93,7 @@ class ConsoleTrialIT {
         visitor.dialogButton("Save 1 change").click();
     }
 
-    private static void seesInTime(Visitor visitor, String selector, String text) {
-        Locator found = visitor.page().locator(selector).filter(new Locator.FilterOptions().setHasText(text)).first();
-        assertThat(found).isVisible(new LocatorAssertions.IsVisibleOptions().setTimeout(TRIAL_MILLIS_MAX));
+    private static void sees(Visitor visitor, String selector, String text) {
+        assertThat(visitor.find(selector, text).first()).isVisible();
     }
 }

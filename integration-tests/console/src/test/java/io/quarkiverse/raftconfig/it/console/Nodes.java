@@ -33,6 +33,9 @@ final class Nodes implements AutoCloseable {
     /** Without most of these, Chromium calls servers of its makers. */
     private static final List<String> OPTIONS = List.of("--disable-background-networking", "--disable-component-update",
             "--disable-sync", "--no-first-run", "--host-resolver-rules=MAP " + OTHER_HOST + " 127.0.0.1");
+    /** With these limits, a stall of a busy machine causes no election, and no application misses a check. */
+    static final List<String> JVM = Stream.concat(Cluster.SMALL_JVM.stream(),
+            Stream.of("-Draft-config.test.time-factor=3", "-Dquarkus.raft-config.election-timeout=5s")).toList();
 
     private final Cluster cluster;
     private final Playwright playwright;
@@ -40,7 +43,7 @@ final class Nodes implements AutoCloseable {
 
     private Nodes(Path chromium) {
         cluster = Cluster.of(Path.of(System.getProperty("console.app")), Path.of(System.getProperty("console.directory")),
-                Cluster.SMALL_JVM, 3);
+                JVM, 3);
         cluster.start();
         playwright = Playwright.create();
         browser = launch(playwright, chromium);
@@ -108,7 +111,7 @@ final class Nodes implements AutoCloseable {
     Replica startFollower(String id, Replica member, int port) {
         String secret = "quarkus.raft-config.peer.secret";
         Replica follower = new Replica(id, Ports.free(), Path.of(System.getProperty("console.directory"), id),
-                Path.of(System.getProperty("console.app")), Cluster.SMALL_JVM,
+                Path.of(System.getProperty("console.app")), JVM,
                 Map.of("quarkus.raft-config.follow", "127.0.0.1:" + port, secret, member.setting(secret)));
         follower.unset("quarkus.raft-config.data-dir");
         follower.start();

@@ -52,7 +52,7 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
     @Override
     public void beforeAll(ExtensionContext context) {
         Path chromium = Nodes.chromium();
-        cluster = Cluster.of(Path.of(System.getProperty("console.store")), directory, Cluster.SMALL_JVM, size);
+        cluster = Cluster.of(Path.of(System.getProperty("console.store")), directory, Nodes.JVM, size);
         for (Replica member : cluster.replicas()) {
             String port = String.valueOf(Ports.free());
             addresses.add("127.0.0.1:" + port);
@@ -101,7 +101,7 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
 
     private Replica follower(String id, Map<String, String> settings) {
         Replica follower = new Replica(id, Ports.free(), directory.resolve(id), Path.of(System.getProperty("console.app")),
-                Cluster.SMALL_JVM, settings);
+                Nodes.JVM, settings);
         follower.unset(SETTING + "data-dir");
         followers.add(follower);
         return follower;

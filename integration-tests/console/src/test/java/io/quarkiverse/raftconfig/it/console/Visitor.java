@@ -23,7 +23,8 @@ import com.microsoft.playwright.options.SelectOption;
 
 /** A user at a browser, who finds things by what they are called. */
 final class Visitor {
-    private static final double PATIENCE_MILLIS = 15_000;
+    /** Longer than a trial, and than a request that times out with its repetition. It costs time only in a test that fails. */
+    private static final double PATIENCE_MILLIS = 60_000;
     private static final Set<String> IN_DOCS = Set.of("overview", "overview-dark", "team", "team-dark");
 
     private final BrowserContext context;
