@@ -31,8 +31,7 @@ import io.quarkus.arc.InjectableContext;
 
 /**
  * Keeps {@link OutdatedValueFinder} informed when beans are created. On a follower it also reports outdated values and failed
- * beans
- * to the members, which can't ask each of thousands of followers.
+ * beans to the members, which can't ask each of thousands of followers.
  */
 final class OutdatedValueMonitor {
 

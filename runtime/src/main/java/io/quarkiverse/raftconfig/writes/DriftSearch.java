@@ -21,8 +21,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * {@link WriteRule#DRIFT}: finds what others have changed among the properties that an import would change. A property shows by
- * its
- * mark who has written it. Only the history shows a removal; after that, the count in the last mark shows that there was one.
+ * its mark who has written it. Only the history shows a removal; after that, the count in the last mark shows that there was
+ * one.
  */
 public final class DriftSearch {
     private final ImportSourceMarks marks;

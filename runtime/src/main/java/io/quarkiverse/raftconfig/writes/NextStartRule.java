@@ -18,8 +18,7 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
  * {@link WriteRule#NEXT_START}: rejects a write if the application on this node could start before it, but not after it. The
- * time
- * after the planned ends counts too.
+ * time after the planned ends counts too.
  */
 public record NextStartRule(ApplicationChecks values) {
     private static final String AFTER_ENDS = ". This concerns the time after the planned end of a temporary value";

@@ -17,8 +17,7 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
  * {@link WriteRule#REQUIRED_TRIAL}: rejects new values of the properties in {@code names.trial} if the write has no trial. In
- * an
- * emergency, people can undo a change, and administrators can give a reason instead.
+ * an emergency, people can undo a change, and administrators can give a reason instead.
  */
 public record RequiredTrials(WriteValidator validator) {
     /** The same write, unless it must be tried first. If an administrator leaves out its trial, the comment says so. */

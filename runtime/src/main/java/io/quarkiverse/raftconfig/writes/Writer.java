@@ -31,8 +31,7 @@ import io.smallrye.mutiny.Uni;
  * </pre>
  *
  * Each {@link WriteStep} passes a write on unchanged if it has nothing to do. What differs between the kinds of writes is in
- * the
- * subclasses of {@link WriteKind}.
+ * the subclasses of {@link WriteKind}.
  */
 public final class Writer {
     private final RetryingNodeClient nodeClient;

@@ -4,10 +4,8 @@
  * {@code docs/formats.md} describes the bytes.
  * <p>
  * Start reading at {@link MapDbRaftStore}. Below it, {@link JournaledVolume} keeps an {@link VolumeImage} of the store in
- * memory
- * and appends changes to a {@link Journal}; {@link VolumeRecovery} restores the store from both. All of them access the disk
- * only
- * through {@link Disk}, which tests replace by one that loses power.
+ * memory and appends changes to a {@link Journal}; {@link VolumeRecovery} restores the store from both. All of them access
+ * the disk only through {@link Disk}, which tests replace by one that loses power.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.cluster.disk;

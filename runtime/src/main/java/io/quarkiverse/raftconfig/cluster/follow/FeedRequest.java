@@ -37,8 +37,7 @@ public sealed interface FeedRequest {
 
     /**
      * What does this build say about values, or about its schema? Only asked if it was announced by {@link FeedFrame.Builds},
-     * so
-     * earlier versions never get this request.
+     * so earlier versions never get this request.
      *
      * @param values as {@link CheckRequest#values}
      * @param checkRequest null if a node of an earlier version has sent the request or passed it on

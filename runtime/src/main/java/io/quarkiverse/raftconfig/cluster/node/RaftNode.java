@@ -78,8 +78,7 @@ public final class RaftNode implements MemberNode {
 
     /**
      * The ports of a node. It closes store, transport and executors when its start fails, and when it is stopped. The caller
-     * ends
-     * the loop, after {@link #stop}.
+     * ends the loop, after {@link #stop}.
      */
     public record Ports(NodeEventLoop loop, NodeExecutors executors, RaftStore store, PeerTransport transport,
             WorkTimeMetrics times) {

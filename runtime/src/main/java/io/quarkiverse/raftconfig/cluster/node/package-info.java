@@ -2,8 +2,8 @@
  * {@link Node} is what members and followers have in common. {@link MemberNode} and {@code feed.FollowerNode} add the rest.
  * <p>
  * This package is also the host of the algorithm: {@link RaftNode} runs the core on one thread and carries out its effects
- * through the
- * {@code ports}. Nothing here knows MapDB, Vert.x or Quarkus, so the same node runs in a process and in a simulation.
+ * through the {@code ports}. Nothing here knows MapDB, Vert.x or Quarkus, so the same node runs in a process and in a
+ * simulation.
  * <ul>
  * <li>{@code host} feeds the core, writes to the disk, and applies what is committed;
  * <li>{@code request} brings requests to the leader, and answers them there;

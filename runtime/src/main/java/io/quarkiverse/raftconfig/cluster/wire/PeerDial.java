@@ -27,8 +27,7 @@ import io.vertx.core.net.SocketAddress;
 
 /**
  * One attempt to connect to a peer: TCP, HTTP/2, three streams, {@link HandshakeHello}. It has exactly one outcome, unless it
- * is
- * cancelled.
+ * is cancelled.
  */
 final class PeerDial {
     interface Outcome {

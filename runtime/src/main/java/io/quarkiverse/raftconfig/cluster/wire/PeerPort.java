@@ -25,8 +25,7 @@ import io.vertx.core.http.HttpVersion;
 
 /**
  * The port for peers. It accepts a connection whose handshake is complete in time and passes the {@link PeerAdmission}. All
- * others
- * are closed without an answer; only a peer that has sent its hello gets the code of the refusal.
+ * others are closed without an answer; only a peer that has sent its hello gets the code of the refusal.
  */
 final class PeerPort {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".wire.PeerPort");

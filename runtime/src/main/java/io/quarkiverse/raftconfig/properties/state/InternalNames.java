@@ -15,8 +15,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * The names of properties that store a {@link Plan}, a {@link Proposal} or a {@link StoredToken}. Clients and the application
- * never
- * see them: they get plans and proposals, and properties, revisions and events without these names.
+ * never see them: they get plans and proposals, and properties, revisions and events without these names.
  */
 public final class InternalNames {
     /** They begin with one of these. A name that does may still be an ordinary one. */

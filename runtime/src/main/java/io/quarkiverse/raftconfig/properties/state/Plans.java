@@ -205,8 +205,7 @@ public final class Plans {
 
     /**
      * Removes what was planned before {@code builder} for the properties that it changes, or for which it has another plan.
-     * Part
-     * of the format.
+     * Part of the format.
      */
     static void cancelEarlier(RevisionBuilder builder) {
         List<Property> plans = below(Plan.PREFIXES_OF_STATE, builder.table().byName());

@@ -19,8 +19,7 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 /**
  * The state after a log entry, as it is stored: secrets may be encrypted, and plans, proposals and tokens are properties with
  * {@link InternalNames}. Clients get a {@link ClientVisibleState} of it. Immutable. An old one only needs memory for what has
- * changed
- * since.
+ * changed since.
  */
 public final class PublishedState {
     static final PublishedState EMPTY = new PublishedState(0, 0, 0, PropertyTable.EMPTY, IdempotencyTable.EMPTY,
@@ -224,10 +223,8 @@ public final class PublishedState {
 
     /**
      * True for the names that must not get a value in clear text: their value is encrypted, or a planned or proposed one is. So
-     * is
-     * another form of the same list, or the shared value that they would override. The names of plans and proposals count as
-     * their
-     * properties.
+     * is another form of the same list, or the shared value that they would override. The names of plans and proposals count
+     * as their properties.
      */
     public Predicate<String> encryptedNames() {
         Set<String> pending = InternalNames.withEncryptedValues(properties());

@@ -1,7 +1,6 @@
 /**
  * How the application on this node answers other nodes. Start reading at {@link LocalApplication#evaluate}. The side that asks
- * is
- * {@code cluster.ask}, which also shows the way of a request.
+ * is {@code cluster.ask}, which also shows the way of a request.
  * <ul>
  * <li>{@link LocalApplication} takes a check request through its steps, within the timeout;
  * <li>{@link CheckRequestEvaluator} has the code of each step;

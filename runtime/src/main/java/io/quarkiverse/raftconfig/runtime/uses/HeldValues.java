@@ -23,8 +23,7 @@ import io.quarkiverse.raftconfig.runtime.schema.Schema;
 
 /**
  * The values for all that the setting {@code live} has made live. With {@code live=safe}, a name is held if a
- * {@link PropertyReader}
- * keeps its value: then all of these get that value too. Thread-safe.
+ * {@link PropertyReader} keeps its value: then all of these get that value too. Thread-safe.
  */
 public final class HeldValues {
     private final PropertyDependents dependents;

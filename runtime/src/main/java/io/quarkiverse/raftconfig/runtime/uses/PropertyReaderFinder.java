@@ -31,10 +31,8 @@ import io.quarkiverse.raftconfig.runtime.uses.PropertyReader.MayKeep;
 
 /**
  * Finds each {@link PropertyReader} of a name on this instance. It combines what the build knows (the {@link Schema}) with what
- * has
- * happened since the start: the reads of the configuration, the inputs of live beans and settings, and each {@link KeptValues}.
- * Never
- * blocks. Thread-safe.
+ * has happened since the start: the reads of the configuration, the inputs of live beans and settings, and each
+ * {@link KeptValues}. Never blocks. Thread-safe.
  */
 public final class PropertyReaderFinder {
     private final Schema schema;

@@ -73,8 +73,7 @@ public final class PropertyUsageAnalyzer {
     /**
      * The {@code effect} of a write of {@code name}, whatever its profile. With {@code live=safe} it is a restart if any
      * {@link PropertyReader} keeps its value, which <em>holds</em> the name. Otherwise it is the earliest effect among the
-     * readers. May
-     * block.
+     * readers. May block.
      */
     public ChangeEffect effect(String name) {
         dependents.refresh();

@@ -25,8 +25,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
  * Forwards a write to the leader, or appends it if this node leads. A write in a session ({@link SessionCommand}) is applied
- * only
- * once, however often it arrives. So it is repeated even if the outcome of an earlier attempt is unknown.
+ * only once, however often it arrives. So it is repeated even if the outcome of an earlier attempt is unknown.
  */
 record WriteToLeader(SharedNodeServices services, Command command,
         WriteTracer.Span span) implements LeaderCalls.Question<LogAppender.AppliedCommand> {

@@ -30,8 +30,7 @@ import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 /**
  * Everything that a node does with snapshots: {@link SnapshotTaker} takes them, {@link SnapshotSender} sends them to peers,
  * {@link SnapshotReceiver} receives them from a leader, and {@link StateDivergenceCheck} replaces a wrong state by one. Lives
- * on the
- * loop.
+ * on the loop.
  */
 public final class NodeSnapshots extends NodeComponent implements CoreHost.SnapshotEffects {
     private final StateAwaiter orders;

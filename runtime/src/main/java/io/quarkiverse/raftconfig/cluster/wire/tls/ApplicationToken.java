@@ -28,8 +28,7 @@ import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /**
  * Allows one application to follow a cluster, and to get its {@link TokenScope}. It works like an authorized key of SSH: the
- * token
- * has a private key, and the store lists the public one ({@code StoredToken}).
+ * token has a private key, and the store lists the public one ({@code StoredToken}).
  * <p>
  * Its certificate is from a third authority that nodes derive from the secret of the peers. That grants nothing, but strangers
  * fail in the handshake. The token also has the public key of the peers' authority, and a key for the secrets of its scope.
