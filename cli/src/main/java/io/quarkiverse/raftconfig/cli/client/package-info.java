@@ -1,4 +1,4 @@
-/** Finds a store, logs in, and sends requests to one of its addresses. Start reading at {@code Store.send}. */
+/** Finds a store, logs in, and sends requests to one of its addresses. Start reading at {@code StoreClient.send}. */
 @NullMarked
 package io.quarkiverse.raftconfig.cli.client;
 

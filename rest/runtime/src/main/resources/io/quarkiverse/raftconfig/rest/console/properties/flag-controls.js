@@ -4,7 +4,7 @@ import { t } from '../language/texts.js';
 import { profiled } from '../model/names.js';
 import { visible, withSigns } from '../widgets/hidden-characters.js';
 
-/** These forms are those of the class `Flags` of the server. */
+/** These forms are those of the class `FeatureFlags` of the server. */
 const ON = /^(true|on|yes)$/i;
 const OFF = /^(false|off|no)$/i;
 const PERCENTAGE = /^(\d*[.,]?\d+)\s*%$/;
