@@ -179,7 +179,8 @@ public class PlansApiChapter {
                                     List.of(Map.of("name", "a", "absent", false))))
                             .post(API + "transactions").then());
             responses.forEach(it -> it.statusCode(422).body("type", equalTo("urn:raft-config:problem:refused"))
-                    .body("violations.message", hasItem(containsString("Write sale instead, with ?at= or ?until="))));
+                    .body("violations.message", hasItem(containsString("Write sale instead")))
+                    .body("violations.hint", hasItem(containsString("?at= or ?until="))));
         }
         when().get(API + "plans").then().body("plans", empty());
         when().get(API + "properties").then().body("properties", empty());
