@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { formatOf } from 'console/files/file-formats.js';
+import { formatOf, lineHint } from 'console/files/file-formats.js';
 
 const format = (name, content = '') => formatOf(new File([content], name));
 
@@ -19,4 +19,10 @@ test('without such an ending, the first line that is not a comment decides', asy
 test('prose and binary files have no format', async () => {
     assert.equal(await format('notes.txt', 'Call the bank'), undefined);
     assert.equal(await format('shop.backup', 'a=b\0'), undefined);
+});
+
+test('the cause of a syntax error may be in the line before', () => {
+    assert.match(lineHint('a:\n\tb: 1\n', 2), /^Line 2 begins with a tab/);
+    assert.match(lineHint('a: 1\n<<<<<<< HEAD\nb: 2\n', 3), /^Line 2 is a mark of a merge conflict/);
+    assert.equal(lineHint('a: [\n', 1), undefined);
 });

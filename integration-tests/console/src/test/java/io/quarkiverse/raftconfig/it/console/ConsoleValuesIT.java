@@ -2,30 +2,17 @@ package io.quarkiverse.raftconfig.it.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 
 import org.assertj.core.api.Assertions;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Clock;
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.options.FilePayload;
-
-import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /** What the page shows is what is there. */
 class ConsoleValuesIT {
@@ -143,70 +130,13 @@ class ConsoleValuesIT {
     }
 
     @Test
-    void problemsNameWhatTheUserSees() {
-        // given a name and a file that are rejected
-        Visitor alice = CONSOLE.visitor("alice");
-        alice.page().navigate(alice.page().url().replaceAll("#.*", "") + "#/properties/values..name");
-        alice.value().fill("1");
-        assertThat(alice.page().getByRole(AriaRole.ALERT)).containsText("Name must consist of segments");
-        alice.button("Discard").first().click();
-        alice.go("Files");
-        alice.page().locator("input[type=file]").first().setInputFiles(new FilePayload("values.properties", "",
-                "shop.payment=nothing".getBytes(StandardCharsets.UTF_8)));
-
-        // then the page shows the way out that it has itself
-        assertThat(alice.page().getByRole(AriaRole.ALERT)).containsText("choose “Leave out what can’t be stored”");
-        alice.doesNotSee("skip=refused");
-    }
-
-    @Test
-    void aRangeIncludesTheConstraints() {
-        Visitor alice = CONSOLE.visitor("alice");
-        alice.page().route("**/v1/schema", route -> {
-            APIResponse response = route.fetch();
-            route.fulfill(new Route.FulfillOptions().setResponse(response).setBody(response.text()
-                    .replace("\"constraints\":[]", "\"constraints\":[\"@Max(value=1000)\",\"@Min(value=1)\"]")));
-        });
-        alice.page().reload();
-        alice.select("shop.discount-percent");
-        assertThat(alice.page().getByText("a whole number", new Page.GetByTextOptions().setExact(false)))
-                .hasText("a whole number from 1 to 1000");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-            "a whole number from -9223372036854775808 to 9223372036854775807 |                    | a whole number",
-            "a whole number from -128 to 127 | @Positive                                          | a whole number of at least 1",
-            "a whole number                  | @Max(value=9);@Min(value=1);@Max(value=7)          | a whole number from 1 to 7",
-            "a number                        | @DecimalMax(inclusive=false, value=0.5);@Positive  | a number greater than 0 and less than 0.5",
-            "a list, each being a whole number from -128 to 127 | @Max(value=5)                   | a list, each being a whole number of at most 5",
-            "text                            | @Size(max=4);@Odd                                  | text; must have a length of at most 4; @Odd" })
-    void onlyLimitsOfTheApplicationAreShown(String allowed, @Nullable String constraints, String shown) {
-        Visitor alice = CONSOLE.visitor("alice");
-        Assertions.assertThat(alice.page().evaluate("""
-                async ([allowed, constraints]) => {
-                    const module = await import(new URL('language/constraints.js', location.href));
-                    return module.allowed([{ allowed, constraints }]);
-                }""", List.of(allowed, constraints == null ? List.of() : List.of(constraints.split(";"))))).isEqualTo(shown);
-    }
-
-    @Test
     void constraintsAreInTheLanguageOfThePage() {
         Visitor alice = CONSOLE.visitor("alice", CONSOLE.nodes().any(), new Browser.NewContextOptions().setLocale("de-DE"));
-        Map<String, String> shown = Map.of(
-                "must be less than or equal to 9, @Max(value=9): declared by shop.Terms#limit", "muss höchstens 9 sein",
-                "size must be between 0 and 4, @Size(max=4): declared by shop.Terms#name", "darf höchstens 4 lang sein",
-                "must be a well-formed email address, @Email: declared by shop.Terms#sender",
-                "muss eine gültige E-Mail-Adresse sein",
-                "must be one of INVOICE, CARD", "muss einer dieser Werte sein: INVOICE, CARD",
-                "must be text that converts to java.time.LocalTime", "muss Text sein, aus dem java.time.LocalTime wird",
-                Objects.requireNonNull(PropertyName.problem("x".repeat(300))).message(), "darf höchstens 255 Bytes haben",
-                "must match \"[a-z]+\", @Pattern(regexp=[a-z]+): declared by shop.Terms#key", "muss zu \"[a-z]+\" passen",
-                "Nur ungerade Zahlen, @Odd: declared by shop.Terms#limit", "Nur ungerade Zahlen",
-                "@Length(min=2): declared by shop.Terms#name", "muss mindestens 2 lang sein");
-        shown.forEach((message, words) -> Assertions.assertThat(alice.page().evaluate(
-                "async (message) => (await import(new URL('language/problems.js', location.href))).worded(message)", message))
-                .isEqualTo(words));
+        alice.open("#/properties/shop.payment").sees("einer dieser Werte: INVOICE, CARD");
+        alice.open("#/properties/catalog.fees.german").sees("eine ganze Zahl von 0 bis 100");
+        alice.open("#/properties/catalog.hours[7]").page().getByLabel("from").fill("noon");
+        alice.sees("muss Text sein, aus dem java.time.LocalTime wird");
+        alice.button("Verwerfen").first().click();
     }
 
     @Test

@@ -59,6 +59,7 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
             member.set(SETTING + "followers.host", "127.0.0.1");
             member.set(SETTING + "followers.port", port);
             member.set(SETTING + "names.approval", "payments.*");
+            member.set(SETTING + "names.trial", "checkout.*");
             member.set(SETTING + "rights.approve", "managers");
             member.set(SETTING + "rights.prefixes.\"%orders.\".write", "orders");
             member.set(SETTING + "rights.applications.own", "team-{application}");

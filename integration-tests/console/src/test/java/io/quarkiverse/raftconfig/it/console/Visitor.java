@@ -23,6 +23,8 @@ import com.microsoft.playwright.options.SelectOption;
 
 /** A user at a browser, who finds things by what they are called. */
 final class Visitor {
+    static final String REWORDED = "Other words";
+
     /** Longer than a trial, and than a request that times out with its repetition. It costs time only in a test that fails. */
     private static final double PATIENCE_MILLIS = 60_000;
     private static final Set<String> IN_DOCS = Set.of("overview", "overview-dark", "team", "team-dark");
@@ -94,6 +96,23 @@ final class Visitor {
                     Object.defineProperty(document, 'hidden', { value: hidden, configurable: true });
                     document.dispatchEvent(new Event('visibilitychange'));
                 }""", hidden);
+    }
+
+    /**
+     * From the next page on, each sentence of the server reaches the console as {@link #REWORDED}, as if a release had changed
+     * them all. Codes, arguments and other data stay.
+     */
+    Visitor withRewordedServer() {
+        context.addInitScript("""
+                const sentences = ['message', 'detail', 'title', 'hint', 'reason', 'explanation', 'allowed', 'constraints'];
+                const reword = (key, value) =>
+                    !sentences.includes(key) ? value : Array.isArray(value) ? value.map(() => '%1$s') : '%1$s';
+                const parse = JSON.parse;
+                JSON.parse = (text, reviver = reword) => parse(text, reviver);
+                Response.prototype.json = async function () {
+                    return JSON.parse(await this.text());
+                };""".formatted(REWORDED));
+        return this;
     }
 
     Page page() {

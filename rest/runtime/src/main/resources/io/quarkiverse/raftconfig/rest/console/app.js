@@ -18,7 +18,7 @@ import { FilesPage } from './files/files-page.js';
 import { HistoryPage } from './history/history-page.js';
 import { Rollbacks } from './history/rollbacks.js';
 import { followTranslations } from './language/browser-translation.js';
-import { phrase } from './language/phrases.js';
+import { problemText } from './language/reasons.js';
 import { language, t } from './language/texts.js';
 import { Applications } from './model/applications.js';
 import { DeployedValues } from './model/deployed-values.js';
@@ -278,7 +278,7 @@ export class App {
             return `${t('unchecked', { applications: failure.unchecked.join(', ') })} ${t('nothingSaved')}`;
         }
         if (failure instanceof Problem) {
-            return failure.type === 'no-leader' ? t('noLeader') : phrase(failure.message);
+            return failure.type === 'no-leader' ? t('noLeader') : problemText(failure);
         }
         return t(failure instanceof Unreachable && failure.isUnconfirmed ? 'unconfirmed' : 'unreachable');
     }

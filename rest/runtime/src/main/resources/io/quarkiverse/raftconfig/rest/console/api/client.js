@@ -16,15 +16,28 @@ const CHECKED = /^(transactions|properties|import|rollbacks|proposals\/\d+\/appr
 export class Problem extends Error {
     /** @param {any} body */
     constructor(body) {
-        super(body.detail ?? body.title);
+        // The detail ends with advice for callers of the HTTP API. An earlier version sends only that.
+        super(body.message ?? body.detail ?? body.title);
         /** @type {number} */
         this.status = body.status;
         /** @type {string} such as `forbidden` */
         this.type = String(body.type).split(':').at(-1) ?? '';
-        /** @type {{ field: string, message: string }[]} */
+        /** @type {string | undefined} */
+        this.code = body.code;
+        /** @type {Record<string, any> | undefined} */
+        this.arguments = body.arguments;
+        /** @type {import('./reason-codes.js').Violation[]} */
         this.violations = body.violations ?? [];
         /** @type {string[]} the applications that have not checked a write */
         this.unchecked = body.unchecked ?? [];
+    }
+
+    /**
+     * @param {string} code
+     * @returns {import('./reason-codes.js').Reason | undefined} this problem or one of its violations, if it has the code
+     */
+    reason(code) {
+        return [this, ...this.violations].find((reason) => reason.code === code);
     }
 }
 

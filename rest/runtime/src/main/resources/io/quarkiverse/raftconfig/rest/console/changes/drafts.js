@@ -1,5 +1,6 @@
 import { isTemporary, Problem } from '../api/client.js';
-import { mustBeSecret, violations } from '../language/problems.js';
+import { ReasonCode } from '../api/reason-codes.js';
+import { violationsByName } from '../language/reasons.js';
 import { t } from '../language/texts.js';
 import { profiled } from '../model/names.js';
 import { Part } from '../part.js';
@@ -18,6 +19,7 @@ import { make } from './writes.js';
  * @property {boolean} masked
  * @property {string} [comment] why it is made
  * @property {string} [problem] why it would be rejected
+ * @property {string[]} [missing] the other properties that the problem names, without their profiles
  * @property {boolean} [isInvalid] whether the application can't use the value
  * @property {boolean} [needsTrial] whether it must be tried before it is saved
  * @property {boolean} [needsApproval] whether a second person has to approve it
@@ -169,6 +171,7 @@ export class Drafts extends Part {
             for (const draft of drafts) {
                 const change = checked.changes?.find((/** @type {any} */ it) => it.name === draft.name) ?? {};
                 draft.problem = undefined;
+                draft.missing = undefined;
                 draft.rejected = undefined;
                 draft.isInvalid = false;
                 draft.note = this.#note(change, checked);
@@ -307,10 +310,10 @@ export class Drafts extends Part {
      */
     #reject(drafts, failure) {
         const names = drafts.map((draft) => draft.name);
-        const found = failure instanceof Problem ? violations(failure, names) : [];
+        const found = failure instanceof Problem ? violationsByName(failure, names) : [];
         const [first] = names;
         const mayMark = names.length === 1 && this.app.choice.isShared && !this.secrets.has(first) && this.#isMasked(first);
-        if (mayMark && failure instanceof Problem && mustBeSecret(failure)) {
+        if (mayMark && failure instanceof Problem && failure.reason(ReasonCode.MUST_BE_SECRET)) {
             this.markSecret(first, true);
             return;
         }
@@ -319,8 +322,11 @@ export class Drafts extends Part {
         for (const draft of drafts) {
             draft.rejected = rejected;
             draft.usedBy = undefined;
+            draft.missing = undefined;
             const own = found.filter((it) => it.name === draft.name);
-            const isUntried = own.some((it) => it.isUntried);
+            const isUntried = own.some(
+                ({ code }) => code === ReasonCode.TRIAL_REQUIRED || code === ReasonCode.TRIAL_REQUIRED_LATER,
+            );
             draft.needsTrial ||= isUntried;
             draft.isInvalid = own.length > 0 && !isUntried;
             draft.problem = own.map((it) => it.text).join('; ');
@@ -329,6 +335,7 @@ export class Drafts extends Part {
         const missing = found.filter((it) => !names.includes(it.name));
         if (missing.length) {
             drafts[0].isInvalid = true;
+            drafts[0].missing = missing.map((it) => profiled(it.name)[1]);
             drafts[0].problem = [drafts[0].problem, ...missing.map((it) => `${it.name}: ${it.text}`)]
                 .filter(Boolean)
                 .join('\n');

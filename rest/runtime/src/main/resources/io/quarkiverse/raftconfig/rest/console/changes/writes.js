@@ -1,5 +1,5 @@
 import { Problem } from '../api/client.js';
-import { isUnapproved } from '../language/problems.js';
+import { ReasonCode } from '../api/reason-codes.js';
 import { DURATION, followTrial } from './trial.js';
 
 /**
@@ -31,7 +31,7 @@ export async function make(app, write, options = {}, isProposal = false) {
         }
         return await makeCompared(app, write, options, proposed);
     } catch (failure) {
-        if (!isProposal && failure instanceof Problem && isUnapproved(failure)) {
+        if (!isProposal && failure instanceof Problem && failure.reason(ReasonCode.APPROVAL_WITH_COMPARE)) {
             return make(app, write, options, true);
         }
         throw failure;

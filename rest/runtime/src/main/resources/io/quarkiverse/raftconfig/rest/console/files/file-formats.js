@@ -34,11 +34,10 @@ export async function formatOf(file) {
  * What is usually wrong in a line that can't be read.
  *
  * @param {string} text of a file
- * @param {string} problem which may name the line
+ * @param {number} number of the line in which the server has noticed the problem, from 1
  * @returns {string | undefined}
  */
-export function lineHint(text, problem) {
-    const number = Number(/\bline (\d+)/.exec(problem)?.[1]);
+export function lineHint(text, number) {
     const lines = text.split(/\r\n?|\n/);
     // Some problems are only noticed in the next line.
     for (const n of [number, number - 1]) {

@@ -1,9 +1,10 @@
 import { html, nothing } from '../lit/lit-html.js';
 import { Problem } from '../api/client.js';
+import { ReasonCode } from '../api/reason-codes.js';
 import { now } from '../api/server-clock.js';
 import { approvalNote, effects, sideEffects } from '../changes/effects.js';
-import { importProblem, worded } from '../language/problems.js';
-import { t } from '../language/texts.js';
+import { problemText, reasonText } from '../language/reasons.js';
+import { hasText, t } from '../language/texts.js';
 import { Part } from '../part.js';
 import { changeList } from '../widgets/change-list.js';
 import { whyField } from '../widgets/forms.js';
@@ -106,18 +107,30 @@ export class FilesPage extends Part {
             wanted.eTag = await this.app.storeETag();
             wanted.preview = await this.#send(wanted, true);
         } catch (failure) {
-            const namesFlagd =
-                failure instanceof Problem && failure.violations.some(({ message }) => message.endsWith('format=flagd'));
-            if (namesFlagd && !wanted.isOfFlags && this.#import === wanted) {
+            const reason = (/** @type {string} */ code) => (failure instanceof Problem ? failure.reason(code) : undefined);
+            if (reason(ReasonCode.FILE_IS_FLAGD) && !wanted.isOfFlags && this.#import === wanted) {
                 await this.read(file, { ...options, isOfFlags: true }, problem);
                 return;
             }
-            wanted.problem = failure instanceof Problem ? importProblem(failure) : this.app.explain(failure);
-            const hint = lineHint(await file.text(), wanted.problem);
+            wanted.problem = this.#explain(failure);
+            const line = reason(ReasonCode.FILE_SYNTAX)?.arguments?.line;
+            const hint = line && lineHint(await file.text(), Number(line));
             wanted.problem += hint ? `\n${hint}` : '';
         } finally {
             this.app.update();
         }
+    }
+
+    /** @param {unknown} failure of an import */
+    #explain(failure) {
+        if (!(failure instanceof Problem) || failure.violations.length === 0) {
+            return this.app.explain(failure);
+        }
+        // Otherwise the fields are the names of properties.
+        const isOption = (/** @type {string} */ field) => failure.status === 400 && hasText(`import.${field}`);
+        return problemText(failure, (field) =>
+            field === 'body' ? t('theFile') : isOption(field) ? `${t(`import.${field}`)}:` : field,
+        );
     }
 
     /**
@@ -189,7 +202,7 @@ export class FilesPage extends Part {
             if (failure instanceof Problem && failure.status === 412 && this.#import === wanted) {
                 this.read(wanted.file, wanted, t('changedSince'));
             } else {
-                wanted.problem = failure instanceof Problem ? importProblem(failure) : this.app.explain(failure);
+                wanted.problem = this.#explain(failure);
             }
         }
         this.app.update();
@@ -381,7 +394,12 @@ export class FilesPage extends Part {
             ${skipped.length
                 ? html`<h3>${t('skipped')}</h3>
                       <ul>
-                          ${skipped.map((it) => html`<li><code translate="no">${it.name}</code> ${worded(it.reason)}</li>`)}
+                          ${skipped.map(
+                              (it) =>
+                                  html`<li>
+                                      <code translate="no">${it.name}</code> ${reasonText({ ...it, message: it.reason })}
+                                  </li>`,
+                          )}
                       </ul>`
                 : nothing}
             ${missingSecrets.length

@@ -3,6 +3,7 @@ import { Problem } from '../api/client.js';
 import { undoing } from '../changes/drafts.js';
 import { missingChecks } from '../changes/effects.js';
 import { make } from '../changes/writes.js';
+import { reasonText } from '../language/reasons.js';
 import { t } from '../language/texts.js';
 import { Part } from '../part.js';
 import { visible } from '../widgets/hidden-characters.js';
@@ -139,7 +140,7 @@ export class Rollbacks extends Part {
 
 /**
  * @param {object} preview
- * @param {{ name: string, message: string }[]} [preview.startProblems]
+ * @param {({ name: string } & import('../api/reason-codes.js').Reason)[]} [preview.startProblems]
  * @param {import('../widgets/change-list.js').PlanEvent[]} [preview.plans]
  * @param {string[]} [preview.unchecked]
  * @param {string[]} [preview.partlyChecked]
@@ -149,7 +150,7 @@ export function warnings({ startProblems, plans = [], ...checks }) {
     return html`${startProblems
         ? html`<div class="conflict" role="alert">
               <p><b>${t('startProblems')}</b></p>
-              ${startProblems.map(({ name, message }) => html`<p><code translate="no">${name}</code> ${visible(message)}</p>`)}
+              ${startProblems.map((it) => html`<p><code translate="no">${it.name}</code> ${visible(reasonText(it))}</p>`)}
           </div>`
         : nothing}
     ${restored.length

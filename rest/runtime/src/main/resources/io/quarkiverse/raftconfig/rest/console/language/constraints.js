@@ -1,97 +1,136 @@
-import { phrase } from './phrases.js';
-import { t } from './texts.js';
-
-/** How the schema describes numbers, also as the elements of a list. The limits of a type such as `int` are left out. */
-const NUMBER = /^(.*a (whole )?number)(?: from -?\d+ to -?\d+)?$/;
-const LIMIT = /^@(?:Decimal)?(Min|Max)\((?:inclusive=(true|false), )?value=(-?[\d.]+)\)$/;
-const SIGN = /^@(Positive|Negative)(OrZero)?(?:\(\))?$/;
+import { hasText, t } from './texts.js';
 
 /**
- * @typedef {object} Limit
+ * Puts the types and constraints of the schema into words. The texts are `type.KIND` and `constraint.NAME`.
+ *
+ * @typedef {import('../model/properties.js').Declaration} Declaration
+ * @typedef {{ kind: string, element?: ValueType } & Record<string, any>} ValueType
+ * @typedef {{ name: string, attributes?: Record<string, string> }} Constraint such as `Size`, with the attributes that are set
+ *
+ * @typedef {object} Limit of a number
  * @property {boolean} isLeast
  * @property {string} value
  * @property {boolean} isAllowed whether the value itself is allowed
  */
 
 /**
- * What the application accepts for a property. Limits of a number are part of its range.
+ * What the application accepts for a property. The limits of a number are part of its range.
  *
- * @param {import('../model/properties.js').Declaration[]} declarations
+ * @param {Declaration[]} declarations
  * @returns {string}
  */
 export function allowed(declarations) {
-    return [...new Set(declarations.flatMap(({ allowed, constraints }) => describe(allowed, constraints)))]
-        .map(phrase)
-        .join('; ');
+    return [...new Set(declarations.flatMap(describe))].join('; ');
 }
 
 /**
- * @param {import('../model/properties.js').Declaration[]} declarations
+ * @param {Declaration[]} declarations
  * @param {string | null | undefined} value
  * @returns {string} what follows the value; empty for most
  */
 export function unit(declarations, value) {
-    return /^\d+$/.test(value ?? '') && declarations.some(({ allowed }) => allowed.includes('of milliseconds')) ? ' ms' : '';
+    return /^\d+$/.test(value ?? '') && declarations.some(({ valueType }) => valueType?.kind === 'milliseconds') ? ' ms' : '';
 }
 
 /**
- * @param {string} type
- * @param {string[]} constraints
- * @returns {string[]}
- */
-function describe(type, constraints) {
-    const [, number, whole] = NUMBER.exec(type) ?? [];
-    if (!number) {
-        return [type, ...constraints.map(rule)];
-    }
-    const limits = constraints.flatMap((it) => limit(it, Boolean(whole)) ?? []);
-    const others = constraints.filter((it) => !limit(it, Boolean(whole)));
-    return [[number, range(limits)].filter(Boolean).join(' '), ...others.map(rule)];
-}
-
-/**
- * A constraint in words, as far as the page knows it.
+ * The English texts of the schema stand in for what the console does not know, or an earlier version does not send.
  *
- * @param {string} constraint such as `@Size(max=40)`
- * @returns {string}
+ * @param {Declaration} declaration
  */
-export function rule(constraint) {
-    const [, kind, attributes = ''] = /^@(\w+)(?:\((.*)\))?$/s.exec(constraint) ?? [];
-    const number = (/** @type {string} */ name) => new RegExp(`\\b${name}=(\\d+)`).exec(attributes)?.[1] ?? '';
-    const values = { min: number('min'), max: number('max'), integer: number('integer'), fraction: number('fraction') };
-    switch (kind) {
-        case 'Size':
-        case 'Length':
-            return t(!values.min ? 'says.shorter' : !values.max ? 'says.longer' : 'says.length', values);
-        case 'Digits':
-            return t('says.digits', values);
-        case 'Pattern':
-            return t('says.matches', { pattern: attributes.replace('regexp=', '') });
-        case 'Email':
-            return t('says.mustBe', { what: t('says.email') });
-        case 'NotBlank':
-        case 'NotEmpty':
-            return t('says.notBlank');
-        default:
-            return constraint;
-    }
+function describe({ allowed, valueType, constraints, constraintDetails = [] }) {
+    const kind = valueType && innermost(valueType).kind;
+    const isNumber = kind === 'integer' || kind === 'number';
+    const limits = constraintDetails.map((constraint) => (isNumber ? limitOf(constraint, kind === 'integer') : undefined));
+    const type = valueType && typeText(valueType, range(limits.filter((limit) => limit !== undefined)));
+    const rules = constraints.map((text, i) => (constraintDetails[i] && constraintText(constraintDetails[i])) ?? text);
+    return type ? [type, ...rules.filter((_, i) => !limits[i])] : [allowed, ...rules];
 }
 
 /**
- * @param {string} constraint
+ * @param {ValueType} type
+ * @returns {ValueType} that of the single values, if it is a list or a map
+ */
+function innermost(type) {
+    return type.element ? innermost(type.element) : type;
+}
+
+/**
+ * @param {ValueType} type
+ * @param {string} [limits] of its numbers, in place of those of a type such as `int`
+ * @returns {string | undefined} undefined for a kind that the console does not know
+ */
+export function typeText(type, limits) {
+    const { kind, min, max } = type;
+    const values = valuesOf(type, limits);
+    const suffix = type.element ? '' : (limits ?? (min && max && t('range.between', { min, max })));
+    return hasText(`type.${kind}`, values) ? [t(`type.${kind}`, values), suffix].filter(Boolean).join(' ') : undefined;
+}
+
+/**
+ * @param {ValueType} type
+ * @returns {string | undefined} as {@link typeText}
+ */
+export function mustBe(type) {
+    const what = typeText(type);
+    // Some languages put the verb into the middle of a long description.
+    const name = `mustBe.${type.kind}`;
+    const values = valuesOf(type);
+    return what && (hasText(name, values) ? t(name, values) : t('mustBe', { what }));
+}
+
+/**
+ * @param {ValueType} type
+ * @param {string} [limits]
+ * @returns {Record<string, any>} for the names in braces in its text
+ */
+function valuesOf(type, limits) {
+    const values = type.more ? t('andOthers', { values: type.values }) : type.values;
+    return { ...type, values, element: type.element && typeText(type.element, limits) };
+}
+
+/**
+ * @param {Constraint} constraint
+ * @returns {string | undefined} undefined for one that the console does not know
+ */
+export function constraintText(constraint) {
+    const { name, attributes = {} } = constraint;
+    const limit = limitOf(constraint, false);
+    if (limit) {
+        return t('mustBe', { what: t(`compared.${relation(limit)}`, { value: limit.value }) });
+    } else if (name === 'Size' || name === 'Length') {
+        const text = `length.${!attributes.min ? 'atMost' : !attributes.max ? 'atLeast' : 'between'}`;
+        return hasText(text, attributes) ? t(text, attributes) : undefined;
+    }
+    return hasText(`constraint.${name}`, attributes) ? t(`constraint.${name}`, attributes) : undefined;
+}
+
+/**
+ * @param {Constraint} constraint
  * @param {boolean} isWhole
  * @returns {Limit | undefined}
  */
-function limit(constraint, isWhole) {
-    const [, sign, orZero] = SIGN.exec(constraint) ?? [];
-    if (sign) {
-        const isLeast = sign === 'Positive';
-        return isWhole && !orZero
-            ? { isLeast, value: isLeast ? '1' : '-1', isAllowed: true }
-            : { isLeast, value: '0', isAllowed: Boolean(orZero) };
+function limitOf({ name, attributes = {} }, isWhole) {
+    switch (name) {
+        case 'Min':
+        case 'DecimalMin':
+        case 'Max':
+        case 'DecimalMax':
+            return { isLeast: name.endsWith('Min'), value: attributes.value, isAllowed: attributes.inclusive !== 'false' };
+        case 'Positive':
+            return { isLeast: true, value: isWhole ? '1' : '0', isAllowed: isWhole };
+        case 'Negative':
+            return { isLeast: false, value: isWhole ? '-1' : '0', isAllowed: isWhole };
+        case 'PositiveOrZero':
+        case 'NegativeOrZero':
+            return { isLeast: name === 'PositiveOrZero', value: '0', isAllowed: true };
+        default:
+            return undefined;
     }
-    const [, kind, inclusive, value] = LIMIT.exec(constraint) ?? [];
-    return kind ? { isLeast: kind === 'Min', value, isAllowed: inclusive !== 'false' } : undefined;
+}
+
+/** @param {Limit} limit */
+function relation({ isLeast, isAllowed }) {
+    return isLeast ? (isAllowed ? 'atLeast' : 'greater') : isAllowed ? 'atMost' : 'less';
 }
 
 /** @param {Limit[]} limits of which the strictest count */
@@ -106,11 +145,8 @@ function range(limits) {
     const min = strictest(true);
     const max = strictest(false);
     if (min?.isAllowed && max?.isAllowed) {
-        return `from ${min.value} to ${max.value}`;
+        return t('range.between', { min: min.value, max: max.value });
     }
-    const texts = [
-        min && `${min.isAllowed ? 'of at least' : 'greater than'} ${min.value}`,
-        max && `${max.isAllowed ? 'of at most' : 'less than'} ${max.value}`,
-    ];
-    return texts.filter(Boolean).join(' and ');
+    const texts = [min, max].flatMap((limit) => (limit ? t(`range.${relation(limit)}`, { value: limit.value }) : []));
+    return texts.join(` ${t('and')} `);
 }

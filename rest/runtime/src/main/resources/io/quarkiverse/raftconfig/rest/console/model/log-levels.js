@@ -2,7 +2,13 @@
 const NAME = /^quarkus\.log\.(category\.("[^"]+"|[^".]+)\.)?level$/;
 export const ROOT_LEVEL = 'quarkus.log.level';
 const LEVELS = ['OFF', 'FATAL', 'ERROR', 'WARN', 'INFO', 'DEBUG', 'TRACE', 'ALL'];
-const TYPE = { type: 'java.util.logging.Level', allowed: `one of ${LEVELS.join(', ')}`, values: LEVELS, constraints: [] };
+const TYPE = {
+    type: 'java.util.logging.Level',
+    allowed: LEVELS.join(', '),
+    valueType: { kind: 'enum', values: LEVELS.join(', ') },
+    values: LEVELS,
+    constraints: [],
+};
 
 /**
  * @param {string} name without a profile

@@ -46,14 +46,16 @@ import { byName, indexed, MP_REST, profiled, profileOf } from './names.js';
  * @typedef {object} Declaration
  * @property {string} name
  * @property {string} type
- * @property {string} allowed
+ * @property {string} allowed in English
+ * @property {import('../language/constraints.js').ValueType} [valueType] the same as data; missing for an earlier version
  * @property {string[]} [values] the only ones that are allowed
  * @property {boolean} optional
  * @property {string} effect
  * @property {string} declaredBy
  * @property {boolean} secret
  * @property {boolean} [otherName] lists show another name of the same setting, unless this one is stored
- * @property {string[]} constraints
+ * @property {string[]} constraints as in Java
+ * @property {import('../language/constraints.js').Constraint[]} [constraintDetails] the same as data; missing for an earlier version
  */
 
 /** The config source with the stored properties. */

@@ -115,7 +115,7 @@ export class ElementView extends Part {
         if (!this.#names.some((it) => this.#hasValue(it))) {
             return false;
         }
-        const isMissing = !this.#hasValue(name) && this.#drafts.some((draft) => draft.problem?.includes(name));
+        const isMissing = !this.#hasValue(name) && this.#drafts.some((draft) => draft.missing?.includes(profiled(name)[1]));
         const declarations = this.app.properties.declarations(name);
         if (isMissing || this.#others.get(name)?.source !== null || declarations.every((it) => it.optional)) {
             return isMissing;
@@ -202,8 +202,8 @@ export class ElementView extends Part {
      *
      * @param {import('../changes/drafts.js').Draft} draft
      */
-    #problem({ problem: text }) {
-        const isHalf = this.#parts(this.#name ?? '').some((it) => !this.#hasValue(it) && text?.includes(it));
+    #problem({ problem: text, missing }) {
+        const isHalf = this.#parts(this.#name ?? '').some((it) => !this.#hasValue(it) && missing?.includes(profiled(it)[1]));
         return isHalf ? undefined : text;
     }
 
@@ -281,7 +281,7 @@ export class ElementView extends Part {
         const isInGroup = groupsAround(this.#label(name)).length > 0;
         const isOptional = !isRequired && (declarations.every((it) => it.optional) || other?.source || (other && isInGroup));
         const hints = [
-            declarations.every((it) => it.values || it.allowed === 'text') ? '' : allowed(declarations),
+            declarations.every((it) => it.values || it.valueType?.kind === 'text') ? '' : allowed(declarations),
             isOptional ? t('optional') : '',
         ];
         const wrong = draft && this.#problem(draft);
