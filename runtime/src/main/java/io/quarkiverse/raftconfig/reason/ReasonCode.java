@@ -69,9 +69,9 @@ public enum ReasonCode {
     VALUE_EMPTY("must not be empty, but {allowed}: {declaredBy} declares {type}", "expected"),
     /**
      * The value violates {@code constraint}, a {@code Constraint}. {@code explanation} is its own message, if that can't
-     * contain the value.
+     * contain the value. {@code ownMessage} is {@code true} if the application has written that message.
      */
-    CONSTRAINT_VIOLATED("{text}: declared by {declaredBy}", "constraint", "explanation"),
+    CONSTRAINT_VIOLATED("{text}: declared by {declaredBy}", "constraint", "explanation", "ownMessage"),
     TYPE_NOT_LOADABLE("can't be checked: the application can't load {type}, which {declaredBy} declares. In a native "
             + "executable, add it to @RegisterForReflection"),
     /** An extension rejects the value, for instance that of a flag or of an HTTP header. */

@@ -102,10 +102,12 @@ record ConstraintChecker(Validator validator, ClassLoader application) {
         ConstraintDescriptor<?> constraint = violation.getConstraintDescriptor();
         String rule = text(constraint);
         String template = violation.getMessageTemplate();
-        boolean known = !template.contains("{") || template.startsWith("{jakarta.validation.constraints.");
+        boolean isLiteral = !template.contains("{");
+        boolean known = isLiteral || template.startsWith("{jakarta.validation.constraints.");
         boolean safe = known && template.equals(constraint.getMessageTemplate());
         return ReasonCode.CONSTRAINT_VIOLATED.of(safe ? violation.getMessage() + ", " + rule : rule, declaration.declaredBy())
-                .withParts("constraint", ConstraintDetails.of(rule)).with("explanation", safe ? violation.getMessage() : null);
+                .withParts("constraint", ConstraintDetails.of(rule)).with("explanation", safe ? violation.getMessage() : null)
+                .with("ownMessage", safe && isLiteral ? "true" : null);
     }
 
     /** The annotation with the attributes that are set, except those that every constraint has. */

@@ -170,6 +170,15 @@ class DeclaredValueValidatorTest {
     }
 
     @Test
+    void onlyAMessageThatTheApplicationHasWrittenIsMarkedAsItsOwn() {
+        CodedReason own = values(mapped("a", ValueType.of(INTEGER), "explained")).problems("a", "11").get(0);
+        CodedReason standard = values(mapped("a", ValueType.of(INTEGER), "perhaps")).problems("a", "0").get(0);
+
+        assertThat(own.arguments()).containsEntry("explanation", "Too much").containsEntry("ownMessage", "true");
+        assertThat(standard.arguments()).doesNotContainKey("ownMessage");
+    }
+
+    @Test
     void noAnswerHoldsTheValue() {
         // given a message that would show it
         PropertyDeclaration place = mapped("a", ValueType.of("java.lang.String"), "told");
@@ -282,6 +291,9 @@ class DeclaredValueValidatorTest {
 
         @Size(max = 1, message = "not ${validatedValue}")
         String told();
+
+        @Max(value = 10, message = "Too much")
+        int explained();
 
         @LuhnCheck
         String card();

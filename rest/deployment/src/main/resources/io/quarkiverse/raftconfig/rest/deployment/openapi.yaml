@@ -3699,7 +3699,7 @@ components:
         | `unused-name` | | No application is known to use the name, and the import rejects such names. |
         | `wrong-type` | `allowed`, `declaredBy`, `type`, `expected`? | The value does not convert to `type`. `expected` is a `ValueType`, and `allowed` describes it in English. |
         | `value-empty` | `allowed`, `declaredBy`, `type`, `expected`? | The value is empty, but required. The arguments are those of `wrong-type`. |
-        | `constraint-violated` | `declaredBy`, `constraint`?, `explanation`? | The value violates `constraint`, a `Constraint`. `explanation` is its own message, if that can't contain the value. |
+        | `constraint-violated` | `declaredBy`, `constraint`?, `explanation`?, `ownMessage`? | The value violates `constraint`, a `Constraint`. `explanation` is its own message, if that can't contain the value. `ownMessage` is `true` if the application has written that message. |
         | `type-not-loadable` | `type`, `declaredBy` | The application can't load the declared type. |
         | `invalid-value` | | An extension rejects the value, for instance that of a flag or of an HTTP header. |
         | `invalid-log-level` | `values` | The value is not a log level. |
