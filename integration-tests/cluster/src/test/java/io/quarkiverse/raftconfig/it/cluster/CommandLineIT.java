@@ -192,6 +192,7 @@ class CommandLineIT {
                 raft-config set a 2 --app words --force
                 echo c=1 > other.properties
                 printf 'c=1\\nquarkus.http.port=1\\n' > protected.properties
+                printf 'c=1\\na..b=1\\n' > invalid.properties
                 echo '{"flags": {"f": {"state": "ENABLED", "variants": {"on": true}, "defaultVariant": "on"}}}' > words.json
                 """).success();
         String apply = "apply --app words --yes --force --unused accept ";
@@ -203,11 +204,12 @@ class CommandLineIT {
             assertRejected(proxy, "set c 1 --app words --force --unjudged accept", 1, "--unjudged", "--trial");
             assertRejected(proxy, "set limits.c 1 --approval none", 1, "--comment");
             assertRejected(proxy, "get c --app words", 5);
-            assertRejected(proxy, "apply other.properties --mode merge --yes", 1, "--skip=refused", "--unused=accept");
+            assertRejected(proxy, "apply other.properties --mode merge --yes", 1, "--unused=accept");
             assertRejected(proxy, apply + "words.properties --source git", 1, "--drift=keep", "--drift=overwrite");
             assertRejected(proxy, apply + "other.properties --drift overwrite --max-removals 1", 1, "--max-removals",
                     "--max-removals=2");
-            assertRejected(proxy, apply + "protected.properties --mode merge", 1, "--skip=refused");
+            assertRejected(proxy, apply + "protected.properties --mode merge", 1, "--unknown=accept");
+            assertRejected(proxy, apply + "invalid.properties --mode merge", 1, "--skip=refused");
             assertRejected(proxy, apply + "words.json", 1, "--format=flagd");
         }
     }
