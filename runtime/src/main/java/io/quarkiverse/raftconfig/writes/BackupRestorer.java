@@ -77,7 +77,7 @@ record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
     /** Sends the part with this number and those after it. */
     private CompletableFuture<CompletedWrite> put(List<RestorePart> parts, int number, PendingWrite pending) {
         boolean last = number == parts.size() - 1;
-        return nodeClient.proposing(parts.get(number), pending.deadline, pending::judged).exceptionally(failure -> {
+        return nodeClient.proposing(parts.get(number), pending.deadline, pending::setCheckResults).exceptionally(failure -> {
             RuntimeException cause = RetryingNodeClient.apiException(failure);
             throw last || !(cause instanceof OutcomeUnknown) ? cause
                     : new NoLeader(cause.getMessage() + "; nothing was restored, because not all parts were sent");

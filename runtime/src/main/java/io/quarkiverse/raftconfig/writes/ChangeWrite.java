@@ -34,4 +34,14 @@ public final class ChangeWrite extends ListedChangesWrite {
     boolean isOutdated(Write write, Outcome outcome) {
         return !write.schedule().isNow() && outcome instanceof Outcome.Applied applied && !applied.succeeded();
     }
+
+    @Override
+    void checkSizes(Write write, WriteValidator validator) {
+        validator.checkSizesOfTransaction(write);
+    }
+
+    @Override
+    boolean hasNewValues() {
+        return true;
+    }
 }

@@ -96,7 +96,7 @@ final class CheckRequests {
             return CheckRequest.Topic.TYPES;
         } else if (write.origin() == Write.Origin.FOLLOWER) {
             return UndoWrite.isUndoOrRollback(write, context) ? CheckRequest.Topic.NEXT_START : CheckRequest.Topic.NEW_VALUES;
-        } else if (write.kind() instanceof ChangeWrite || write.kind() instanceof ImportWrite) {
+        } else if (write.kind().hasNewValues()) {
             return CheckRequest.Topic.NEW_VALUES;
         }
         return write.requires(WriteRule.NEXT_START) ? CheckRequest.Topic.NEXT_START : CheckRequest.Topic.TYPES;

@@ -30,7 +30,7 @@ record CommandSender(RetryingNodeClient nodeClient, CommandEncoder encoder, Secr
                         pending.deadline)
                 : CompletableFuture.completedFuture(command);
         CompletableFuture<Outcome> applied = encrypted
-                .thenCompose(encoded -> nodeClient.proposingOnce(encoded, pending.deadline, pending::judged));
+                .thenCompose(encoded -> nodeClient.proposingOnce(encoded, pending.deadline, pending::setCheckResults));
         // The outcome arrives on the event loop. Only the result of a plain write is cheap enough to be computed there.
         return applied.thenCompose(outcome -> write.isPlain() && outcome instanceof Outcome.Applied
                 ? complete(pending, command, outcome, context)

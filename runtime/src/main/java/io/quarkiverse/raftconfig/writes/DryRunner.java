@@ -59,7 +59,7 @@ record DryRunner(RetryingNodeClient nodeClient, WriteValidator validator, Comman
     private CompletableFuture<WriteContext> checkOnMember(PendingWrite pending, StampedCommand command, WriteContext context) {
         return nodeClient
                 .readingForDryRun(SecretWrites.withPlaceholders(command, context.secretsIn(pending.write)), pending.deadline,
-                        pending::judged)
+                        pending::setCheckResults)
                 .thenApplyAsync(later -> {
                     new UsageRules(validator, pending.write, context, pending.checkResults).requireChecks();
                     return context;

@@ -31,4 +31,9 @@ public final class ImportWrite extends ListedChangesWrite {
     boolean sendsNothing(Write write) {
         return write.transaction().changes().isEmpty();
     }
+
+    @Override
+    boolean hasNewValues() {
+        return true;
+    }
 }

@@ -24,11 +24,11 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
             return next.run(pending, context);
         }
         return checkResults(write, context, pending.deadline).thenAccept(checkResults -> {
-            pending.judged(checkResults);
+            pending.setCheckResults(checkResults);
             rules.check(pending, context, WriteRule.Stage.AFTER_CHECK_RESULTS);
         }).thenAcceptBoth(startProblems(write, context, pending.deadline), (accepted, start) -> {
             pending.startProblems = start.violations();
-            pending.judged(pending.checkResults.withGapsOf(start));
+            pending.setCheckResults(pending.checkResults.withGapsOf(start));
         }).thenCompose(asked -> next.run(pending, context));
     }
 

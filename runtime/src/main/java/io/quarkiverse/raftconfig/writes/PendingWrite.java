@@ -44,7 +44,7 @@ final class PendingWrite {
         this.others = nodeClient.thread().others();
     }
 
-    void judged(CombinedCheckResults received) {
+    void setCheckResults(CombinedCheckResults received) {
         checkResults = received;
     }
 }

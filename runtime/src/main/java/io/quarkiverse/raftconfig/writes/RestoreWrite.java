@@ -48,4 +48,10 @@ public final class RestoreWrite extends WriteKind {
         values.throwIfUnreadable();
         return write.changing(changes);
     }
+
+    /** Only each value by itself: the limits of the store count for the whole. */
+    @Override
+    void checkSizes(Write write, WriteValidator validator) {
+        write.concerned().forEach(validator::checkSizes);
+    }
 }

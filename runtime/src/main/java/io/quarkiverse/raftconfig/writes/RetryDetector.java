@@ -37,7 +37,7 @@ record RetryDetector(RetryingNodeClient nodeClient, long keysAgeMillis) {
         return nodeClient
                 .askingOthers(() -> CheckRequest.ofUsage(nodeClient.node().state().revision(), first.names()), false, true,
                         pending.deadline)
-                .thenAccept(pending::judged).thenApply(asked -> first);
+                .thenAccept(pending::setCheckResults).thenApply(asked -> first);
     }
 
     /** A node with the token of one application has idempotency keys of its own, and does not see those of others. */

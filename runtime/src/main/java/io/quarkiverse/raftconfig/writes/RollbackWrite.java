@@ -199,4 +199,9 @@ public final class RollbackWrite extends WriteKind {
         return state.diff(toRevision, revision, prefix).stream().allMatch(it -> afterEnds.get(it.name())
                 .map(Property::value).equals(Optional.ofNullable(it.after()).map(Property::value))) ? made : null;
     }
+
+    @Override
+    void checkSizes(Write write, WriteValidator validator) {
+        validator.checkSizesOfMany("a rollback changes ", write.concerned());
+    }
 }

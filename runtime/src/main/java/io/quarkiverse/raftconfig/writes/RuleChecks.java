@@ -55,7 +55,7 @@ final class RuleChecks {
             case APPROVAL -> approvals.checked(write);
             case RESERVED_NAMES -> passing(write, () -> refuseReservedNames(write));
             case PROPOSABLE -> passing(write, () -> RequiredApprovals.checkProposable(write));
-            case SIZE -> passing(write, () -> validator.checkSizes(write));
+            case SIZE -> passing(write, () -> write.kind().checkSizes(write, validator));
             case NAMES -> passing(write, () -> validator.checkNames(write, context));
             case TYPES -> passing(write, () -> validator.checkTypes(write, context));
             case NEW_VALUES -> passing(write, () -> validator.checkNewValues(write, context));

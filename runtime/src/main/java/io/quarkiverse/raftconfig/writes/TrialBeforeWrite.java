@@ -121,7 +121,7 @@ public final class TrialBeforeWrite {
                 hasFailed = true;
                 throw failure(verdict, names, node.state());
             }
-            pending.judged(pending.checkResults.alsoUnchecked(trial.untried()));
+            pending.setCheckResults(pending.checkResults.alsoUnchecked(trial.untried()));
             return write.get();
         }, pending.others).toCompletableFuture()
                 .whenComplete((completed, failure) -> trial.end(completed == null ? 0 : completed.applied().revision()));

@@ -112,4 +112,9 @@ final class UndoWrite extends ListedChangesWrite {
                 : state.historyOf(name).stream().findFirst().map(Revision::revision).orElse(0L);
         return revision < state.oldestRevision() ? null : state.findRevision(revision);
     }
+
+    @Override
+    void checkSizes(Write write, WriteValidator validator) {
+        validator.checkSizesOfTransaction(write);
+    }
 }

@@ -57,6 +57,16 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
         return Stream.empty();
     }
 
+    /** {@link WriteRule#SIZE}: by default the limits of an import. What a write plans comes on top of them. */
+    void checkSizes(Write write, WriteValidator validator) {
+        validator.checkSizesOfImport(write.changes());
+    }
+
+    /** Whether its values come from the caller, so that other applications check their names too. */
+    boolean hasNewValues() {
+        return false;
+    }
+
     // Its command and result.
 
     /** Whether the write succeeds without a command. */

@@ -185,34 +185,19 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
         }
     }
 
-    /** {@link WriteRule#SIZE}. What a write plans comes on top of its limits. */
-    void checkSizes(Write write) {
-        WriteKind kind = write.kind();
-        if (kind instanceof ChangeWrite || kind instanceof UndoWrite) {
-            checkSizesOfTransaction(write);
-        } else if (kind instanceof RollbackWrite) {
-            checkSizesOfMany("a rollback changes ", write.concerned());
-        } else if (kind instanceof RestoreWrite) {
-            // The limits of the store count for the whole.
-            write.concerned().forEach(this::checkSizes);
-        } else {
-            checkSizesOfImport(write.changes());
-        }
-    }
-
     /** @throws LimitExceeded if a name or value is too large, or all are together */
     public void checkSizesOfImport(Stream<Change> changes) {
         checkSizesOfMany("an import has ", changes.map(InternalNames::meant));
     }
 
-    private void checkSizesOfMany(String what, Stream<Change> changes) {
+    void checkSizesOfMany(String what, Stream<Change> changes) {
         long total = changes.mapToLong(this::checkSizes).sum();
         if (total > limits.importBytes()) {
             throw tooLarge(what + total + " bytes of names and values", limits.importBytes(), "limits.import-size");
         }
     }
 
-    private void checkSizesOfTransaction(Write write) {
+    void checkSizesOfTransaction(Write write) {
         Transaction transaction = write.transaction();
         int operations = transaction.compares().size() + transaction.changes().size() + transaction.otherwise().size()
                 + write.internal().size();
@@ -230,7 +215,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
     }
 
     /** @return the bytes of the name, the value and the expected value together */
-    private long checkSizes(Change change) {
+    long checkSizes(Change change) {
         long nameBytes = bytes(change.name());
         if (nameBytes > limits.nameBytes() && nameBytes <= PropertyName.BYTES_MAX) {
             throw tooLarge("a name has " + nameBytes + " bytes", limits.nameBytes(), "limits.name-size");
