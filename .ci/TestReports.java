@@ -19,8 +19,9 @@ import org.w3c.dom.NodeList;
 class TestReports {
     private static final Pattern REPORT = Pattern.compile(".*/target/(.*/)?\\w+-reports/TEST-[^/]*\\.xml");
     private static final Pattern OF_A_STAGE = Pattern.compile("runs in the stage ([a-z0-9-]+)");
-    /** The test needs input from a person, another released version or another operating system. */
-    private static final Pattern DOES_NOT_APPLY = Pattern.compile("runs by hand|This version |Disabled on operating system");
+    /** The test needs input from a person, another released version, IPv6 or another operating system. */
+    private static final Pattern DOES_NOT_APPLY = Pattern
+            .compile("runs by hand|This version |This machine has no IPv6|Disabled on operating system");
 
     public static void main(String[] arguments) throws Exception {
         String stage = arguments[0];

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +34,24 @@ class StagesTest {
     }
 
     @Test
+    void theTestsThatStagesChooseByNameExist() throws IOException {
+        List<String> classes = javaFiles().stream().map(StagesTest::className).toList();
+
+        assertThat(chosenByName()).contains("SoakIT")
+                .allSatisfy(chosen -> assertThat(classes).anyMatch(it -> it.matches(chosen), chosen));
+    }
+
+    @Test
+    void eachClassThatWaitsForAStageIsChosenByOne() throws IOException {
+        List<String> chosen = chosenByName();
+        for (Path test : javaFiles()) {
+            if (!find("(?m)^@Enabled.*runs in the stage (\\w+)", test).isEmpty()) {
+                assertThat(chosen).anyMatch(className(test)::matches, className(test));
+            }
+        }
+    }
+
+    @Test
     void contributorsFindEachStage() throws IOException {
         String page = Files.readString(ROOT.resolve("CONTRIBUTING.md"));
         String section = page.substring(page.indexOf("## Stages"), page.indexOf("## Run a part"));
@@ -42,6 +61,17 @@ class StagesTest {
 
     private static List<String> stages() throws IOException {
         return find("(?m)^stage_(\\w+)\\(\\)", ROOT.resolve(".ci/stage")).stream().map(it -> it.replace('_', '-')).toList();
+    }
+
+    /** Regular expressions for the names of classes. Maven does not complain if one of them matches nothing. */
+    private static List<String> chosenByName() throws IOException {
+        String commands = Files.readString(ROOT.resolve("pom.xml")) + Files.readString(ROOT.resolve(".ci/stage"));
+        return find("test[>=]([A-Z][\\w*,]+)", commands).stream().flatMap(it -> Stream.of(it.split(",")))
+                .map(it -> it.replace("*", ".*")).toList();
+    }
+
+    private static String className(Path file) {
+        return file.getFileName().toString().replace(".java", "");
     }
 
     /** Does not enter {@code target}, where other modules create and delete files meanwhile. */
