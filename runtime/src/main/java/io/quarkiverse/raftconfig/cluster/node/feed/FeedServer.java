@@ -51,7 +51,7 @@ final class FeedServer implements ConnectedFollowers {
     private final NodeEventLoop loop;
     private final FeedProtocol feedProtocol;
 
-    private final BiConsumer<FeedLink, FollowInput.Ask> questions;
+    private final BiConsumer<FeedLink, FollowInput.Ask> requests;
     private final Map<Long, FeedLink> links = new ConcurrentSkipListMap<>();
     private final ReschedulableTimer tick;
     private final List<AwaitedRevision> waits = new ArrayList<>();
@@ -76,11 +76,11 @@ final class FeedServer implements ConnectedFollowers {
     /**
      * @param requests gets what the followers ask, and the link of the one that asks
      */
-    FeedServer(NodeEventLoop loop, FeedProtocol feedProtocol, BiConsumer<FeedLink, FollowInput.Ask> questions) {
+    FeedServer(NodeEventLoop loop, FeedProtocol feedProtocol, BiConsumer<FeedLink, FollowInput.Ask> requests) {
         this.loop = loop;
         this.feedProtocol = feedProtocol;
 
-        this.questions = questions;
+        this.requests = requests;
         this.tick = new ReschedulableTimer(loop, () -> {
             updateBuilds();
             serveAll();
@@ -132,7 +132,7 @@ final class FeedServer implements ConnectedFollowers {
     private void received(long number, FeedLink link, FollowerIdentity identity, FeedFrame sent) {
         FeedFrame frame = feedProtocol.received(loop.nowMillis(), number, sent, identity);
         if (frame instanceof FeedFrame.Ask ask) {
-            questions.accept(link,
+            requests.accept(link,
                     new FollowInput.Ask(new ReturnAddress(number, ask.id()), ask.timeoutMillis(), ask.request()));
         } else if (frame instanceof FeedFrame.Answer answer) {
             answered(new ReturnAddress(number, answer.id()), answer.response());

@@ -36,7 +36,7 @@ final class SourceConnections {
     private final NodeEventLoop loop;
     private final FeedTransport transport;
     private final Consumer<FollowInput> inputs;
-    private final BiConsumer<FeedLink, FeedFrame> questions;
+    private final BiConsumer<FeedLink, FeedFrame> requests;
     private final Set<Long> dialling = new HashSet<>();
     /** The addresses of the settings at which no attempt has failed yet. */
     private final Set<String> untried = new HashSet<>();
@@ -49,8 +49,8 @@ final class SourceConnections {
 
     /** @param requests gets what sources ask or let this node try, and the link of the one that does */
     SourceConnections(NodeEventLoop loop, FeedTransport transport, Consumer<FollowInput> inputs,
-            BiConsumer<FeedLink, FeedFrame> questions) {
-        this.questions = questions;
+            BiConsumer<FeedLink, FeedFrame> requests) {
+        this.requests = requests;
         this.loop = loop;
         this.transport = transport;
         this.inputs = inputs;
@@ -155,7 +155,7 @@ final class SourceConnections {
                 try {
                     FeedFrame frame = fragmenter.received(packet);
                     if (frame instanceof FeedFrame.Ask || frame instanceof FeedFrame.Try) {
-                        questions.accept(link, frame);
+                        requests.accept(link, frame);
                     } else if (frame != null) {
                         noteAdmission(frame);
                         inputs.accept(new FollowInput.Received(number, frame));
