@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -297,8 +298,8 @@ class FeedFrameCodecTest {
         assertThat(readAsVersion(4, DESCRIBED_WITH_TYPE)).isEqualTo(new FeedFrame.Answer(8, described(Map.of(), List.of())));
 
         // and a failure begins with the fields of version 1
-        String released = golden()
-                .get(new FeedFrame.Answer(8, new FeedResponse.Failed(FeedResponse.FailureCause.REFUSED, "no")));
+        var failure = new FeedFrame.Answer(8, new FeedResponse.Failed(FeedResponse.FailureCause.REFUSED, "no"));
+        String released = Objects.requireNonNull(golden().get(failure));
         int header = "00 01 08 00000010 ".length();
         assertThat(FAILED_WITH_CODE.substring(header)).startsWith(released.substring(header));
     }
