@@ -56,7 +56,7 @@ public final class DriftSearch {
     }
 
     static void check(Write write, WriteContext context) {
-        ImportSource source = write.importLimits().source();
+        ImportSource source = write.importSafeguards().source();
         List<ImportDrift> drift = source == null ? List.of()
                 : new DriftSearch(new ImportSourceMarks(source, context.visible(), context.encryption().names()))
                         .overwrittenBy(write.transaction().changes());

@@ -228,9 +228,9 @@ final class RuleChecks {
 
     private static void checkRemovals(Write write) {
         List<Change> removals = write.changes().filter(it -> it.value() == null).toList();
-        if (removals.size() > write.importLimits().removalsMax()) {
+        if (removals.size() > write.importSafeguards().removalsMax()) {
             throw WriteErrors.refused("maxRemovals",
-                    ReasonCode.TOO_MANY_REMOVALS.of(write.importLimits().removalsMax(), removals.size(),
+                    ReasonCode.TOO_MANY_REMOVALS.of(write.importSafeguards().removalsMax(), removals.size(),
                             PropertyName.shortened(removals, Change::name)));
         }
     }

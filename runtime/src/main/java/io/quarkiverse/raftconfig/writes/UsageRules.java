@@ -70,7 +70,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
 
     /** {@link WriteRule#USED_NAMES}. */
     void checkUsed() {
-        if (write.importLimits().rejectsUnused()) {
+        if (write.importSafeguards().rejectsUnused()) {
             refuse(withoutSameValues(), name -> {
                 String why = whyUnused(name);
                 return why == null ? null : ReasonCode.UNUSED_NAME.of(why);

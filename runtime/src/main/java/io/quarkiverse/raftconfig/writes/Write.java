@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
  * @param timeout without the time of the trial
  */
 public record Write(Origin origin, WriteKind kind, Transaction transaction, List<Change> internal,
-        WriteSchedule schedule, @Nullable TrialBeforeWrite trial, WriteRights rights, ImportLimits importLimits,
+        WriteSchedule schedule, @Nullable TrialBeforeWrite trial, WriteRights rights, ImportSafeguards importSafeguards,
         Set<Option> options,
         Duration timeout) {
 
@@ -64,7 +64,7 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
     /** Now and for good, without a trial, by a caller with all rights. */
     public static Write of(Origin origin, WriteKind kind, Transaction transaction, Duration timeout) {
         return new Write(origin, kind, transaction, List.of(), WriteSchedule.NOW, null, WriteRights.ALL,
-                ImportLimits.NONE, Set.of(),
+                ImportSafeguards.NONE, Set.of(),
                 timeout);
     }
 
@@ -74,22 +74,22 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
     }
 
     public Write scheduled(WriteSchedule newSchedule) {
-        return new Write(origin, kind, transaction, internal, newSchedule, trial, rights, importLimits, options,
+        return new Write(origin, kind, transaction, internal, newSchedule, trial, rights, importSafeguards, options,
                 timeout);
     }
 
     public Write tried(@Nullable TrialBeforeWrite newTrial) {
-        return new Write(origin, kind, transaction, internal, schedule, newTrial, rights, importLimits, options,
+        return new Write(origin, kind, transaction, internal, schedule, newTrial, rights, importSafeguards, options,
                 timeout);
     }
 
     public Write limitedTo(WriteRights newRights) {
-        return new Write(origin, kind, transaction, internal, schedule, trial, newRights, importLimits, options,
+        return new Write(origin, kind, transaction, internal, schedule, trial, newRights, importSafeguards, options,
                 timeout);
     }
 
-    public Write withImportLimits(ImportLimits newLimits) {
-        return new Write(origin, kind, transaction, internal, schedule, trial, rights, newLimits, options, timeout);
+    public Write withImportSafeguards(ImportSafeguards newSafeguards) {
+        return new Write(origin, kind, transaction, internal, schedule, trial, rights, newSafeguards, options, timeout);
     }
 
     public Write with(Option option) {
@@ -105,16 +105,16 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
         Set<Option> more = EnumSet.noneOf(Option.class);
         more.addAll(options);
         more.addAll(added);
-        return new Write(origin, kind, transaction, internal, schedule, trial, rights, importLimits, more, timeout);
+        return new Write(origin, kind, transaction, internal, schedule, trial, rights, importSafeguards, more, timeout);
     }
 
     Write with(Transaction newTransaction) {
-        return new Write(origin, kind, newTransaction, internal, schedule, trial, rights, importLimits, options,
+        return new Write(origin, kind, newTransaction, internal, schedule, trial, rights, importSafeguards, options,
                 timeout);
     }
 
     Write as(WriteKind newKind) {
-        return new Write(origin, newKind, transaction, internal, schedule, trial, rights, importLimits, options,
+        return new Write(origin, newKind, transaction, internal, schedule, trial, rights, importSafeguards, options,
                 timeout);
     }
 
@@ -122,7 +122,7 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
     Write changing(List<Change> all) {
         List<Change> ofProperties = all.stream().filter(it -> !InternalNames.contain(it.name())).toList();
         return new Write(origin, kind, transaction.with(ofProperties, transaction.otherwise()),
-                all.stream().filter(it -> InternalNames.contain(it.name())).toList(), schedule, trial, rights, importLimits,
+                all.stream().filter(it -> InternalNames.contain(it.name())).toList(), schedule, trial, rights, importSafeguards,
                 options,
                 timeout);
     }

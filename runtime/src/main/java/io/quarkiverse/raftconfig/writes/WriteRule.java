@@ -29,9 +29,9 @@ enum WriteRule {
 
     /** Conditions hold now, where the write would otherwise use up its idempotency key or be sent in vain. */
     CONDITIONS(Stage.AFTER_READ),
-    /** It overwrites nothing that others have changed since the last import from the source in its {@link ImportLimits}. */
+    /** It overwrites nothing that others have changed since the last import from the source in its {@link ImportSafeguards}. */
     DRIFT(Stage.AFTER_READ),
-    /** It removes at most as many properties as its {@link ImportLimits} allow. */
+    /** It removes at most as many properties as its {@link ImportSafeguards} allow. */
     REMOVALS(Stage.AFTER_READ),
     /** No other end is planned before a begin, and this node can read the values that an end restores. */
     PLANNABLE(Stage.AFTER_READ),
@@ -42,7 +42,7 @@ enum WriteRule {
 
     /** Another application with a name knows its own names that get new values. */
     KNOWN_NAMES(Stage.AFTER_CHECK_RESULTS),
-    /** An application uses each name that gets a new value, if its {@link ImportLimits} demand that. */
+    /** An application uses each name that gets a new value, if its {@link ImportSafeguards} demand that. */
     USED_NAMES(Stage.AFTER_CHECK_RESULTS),
     /** The running applications that read a secret have the key with which it is encrypted. */
     READABLE_SECRETS(Stage.AFTER_CHECK_RESULTS),

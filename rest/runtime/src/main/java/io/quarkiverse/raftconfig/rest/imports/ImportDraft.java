@@ -59,7 +59,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         ImportSourceMarks marks = source == null ? null
                 : new ImportSourceMarks(source, state.asOf(revision), validator.names());
 
-        boolean overwrites = !options.keepsDrift() && options.limits().source() == null;
+        boolean overwrites = !options.keepsDrift() && options.safeguards().source() == null;
         List<ImportDrift> kept = new ArrayList<>();
         Function<Change, @Nullable CodedReason> untried = untried(file, state, validator);
         FlagChecks flags = new FlagChecks(validator, table,
@@ -122,7 +122,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         WriteRequest request = file.request();
         List<Change> all = Stream.concat(diff.changes().stream(), confirmed.stream()).toList();
         return request.write(ImportWrite.KIND, request.transaction(comment, all).expecting(before.revision()))
-                .withImportLimits(file.options().limits());
+                .withImportSafeguards(file.options().safeguards());
     }
 
     ObjectNode addTo(ObjectNode view) {

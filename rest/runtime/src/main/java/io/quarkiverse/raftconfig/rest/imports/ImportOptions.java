@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
-import io.quarkiverse.raftconfig.writes.ImportLimits;
+import io.quarkiverse.raftconfig.writes.ImportSafeguards;
 import io.quarkiverse.raftconfig.writes.ImportSource;
 
 /**
@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.writes.ImportSource;
  */
 record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile application, String prefix, boolean isOfFlags,
         boolean keepsSecrets,
-        boolean keepsLogLevels, @Nullable ImportSource source, boolean keepsDrift, ImportLimits limits) {
+        boolean keepsLogLevels, @Nullable ImportSource source, boolean keepsDrift, ImportSafeguards safeguards) {
 
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}");
     /** A URL with a user may have a token, which everybody could read in the history. */
@@ -46,11 +46,11 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
         if (source == null && drift != null) {
             call.checks().addViolation("drift", "must be sent together with source");
         }
-        ImportLimits limits = new ImportLimits(removalsMax(call), call.oneOf("unused", "reject") != null,
+        ImportSafeguards safeguards = new ImportSafeguards(removalsMax(call), call.oneOf("unused", "reject") != null,
                 drift == null || drift.equals("reject") ? source : null);
         return new ImportOptions("replace".equals(call.oneOf("mode", "merge", "replace")),
                 call.oneOf("skip", "refused") != null, application, prefix, isOfFlags, call.oneOf("secrets", "missing") != null,
-                call.oneOf("logLevels", "keep") != null, source, "keep".equals(drift), limits);
+                call.oneOf("logLevels", "keep") != null, source, "keep".equals(drift), safeguards);
     }
 
     private static @Nullable ImportSource source(ApiCall call, WriteRequest request, String prefix) {
@@ -78,7 +78,7 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
 
     private static long removalsMax(ApiCall call) {
         String count = call.checks().matching(COUNT, "maxRemovals", call.get("maxRemovals"), "must be a number, such as 5");
-        return count != null && COUNT.matcher(count).matches() ? Long.parseLong(count) : ImportLimits.NONE.removalsMax();
+        return count != null && COUNT.matcher(count).matches() ? Long.parseLong(count) : ImportSafeguards.NONE.removalsMax();
     }
 
     /** As for rights, the prefix ends where a segment does: a replace of {@code shop} must not remove {@code shopping.x}. */

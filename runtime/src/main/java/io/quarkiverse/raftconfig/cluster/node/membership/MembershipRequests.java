@@ -41,11 +41,11 @@ public final class MembershipRequests extends NodeComponent {
     private static final String NOT_LEADING = "the node asked does not lead";
     private static final String IN_PROGRESS = "another change of the members is in progress";
 
-    private final PeerAddresses connections;
+    private final MemberConnector connections;
     private final LastSeenTracker lastSeen;
     private @Nullable Attempt current;
 
-    MembershipRequests(SharedNodeServices services, PeerAddresses connections, LastSeenTracker lastSeen) {
+    MembershipRequests(SharedNodeServices services, MemberConnector connections, LastSeenTracker lastSeen) {
         super(services);
         this.connections = connections;
         this.lastSeen = lastSeen;

@@ -7,12 +7,12 @@ import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.raft.Membership;
 
 /**
- * Everything that a node does about the members of a cluster that exists: {@link PeerAddresses} keeps it connected to them,
+ * Everything that a node does about the members of a cluster that exists: {@link MemberConnector} keeps it connected to them,
  * {@link ClusterJoiner} asks them to add this node, {@link MembershipRequests} adds and removes members on the leader, and
  * {@link AutomaticMembershipChanges} does so without a request. Lives on the loop.
  */
 public final class NodeMembership extends NodeComponent {
-    private final PeerAddresses addresses;
+    private final MemberConnector connector;
     private final MembershipRequests requests;
     private final LastSeenTracker lastSeen;
     private final AutomaticMembershipChanges automatic;
@@ -21,9 +21,9 @@ public final class NodeMembership extends NodeComponent {
     /** @param onChange runs when this node waits for something else */
     public NodeMembership(SharedNodeServices services, Runnable onChange) {
         super(services);
-        this.addresses = new PeerAddresses(services);
+        this.connector = new MemberConnector(services);
         this.lastSeen = new LastSeenTracker(services);
-        this.requests = new MembershipRequests(services, addresses, lastSeen);
+        this.requests = new MembershipRequests(services, connector, lastSeen);
         this.automatic = new AutomaticMembershipChanges(services, requests, lastSeen);
         this.joiner = new ClusterJoiner(services, onChange);
     }
@@ -31,15 +31,15 @@ public final class NodeMembership extends NodeComponent {
     /** To be called once, before the transport is started. */
     public void begin() {
         Membership stored = host.core().membership();
-        addresses.warnOfStrangers(stored);
-        addresses.connectTo(stored);
+        connector.warnOfStrangers(stored);
+        connector.connectTo(stored);
         joiner.begin();
     }
 
     /** To be called with every step. */
     public void stepped() {
         Membership latest = host.core().membership();
-        addresses.connectTo(latest);
+        connector.connectTo(latest);
         joiner.update();
         lastSeen.noteConnectedNowAndThen(latest);
         requests.proceed();
@@ -56,7 +56,7 @@ public final class NodeMembership extends NodeComponent {
     public void halt() {
         joiner.end();
         requests.end();
-        addresses.end();
+        connector.end();
     }
 
     /** What a node waits for that asks to become a member; null for any other. */

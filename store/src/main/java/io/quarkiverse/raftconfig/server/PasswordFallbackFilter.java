@@ -22,14 +22,14 @@ import io.vertx.ext.web.RoutingContext;
  * been down since the start, fail with 503. A session that is still valid continues.
  */
 @Singleton
-final class PasswordPrompt {
+final class PasswordFallbackFilter {
     private static final String CONSOLE = "/raft-config/";
     private static final long PROBE_TIMEOUT_MILLIS = 3000;
 
     private final TenantConfigBean tenants;
     private CompletableFuture<Boolean> probe = CompletableFuture.completedFuture(true);
 
-    PasswordPrompt(TenantConfigBean tenants) {
+    PasswordFallbackFilter(TenantConfigBean tenants) {
         this.tenants = tenants;
     }
 

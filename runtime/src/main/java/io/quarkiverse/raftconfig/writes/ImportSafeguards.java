@@ -9,6 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param rejectsUnused whether the application must use each name that gets a new value
  * @param source rejects the import if it overwrites changes that are not from this source; null allows that
  */
-public record ImportLimits(long removalsMax, boolean rejectsUnused, @Nullable ImportSource source) {
-    public static final ImportLimits NONE = new ImportLimits(Long.MAX_VALUE, false, null);
+public record ImportSafeguards(long removalsMax, boolean rejectsUnused, @Nullable ImportSource source) {
+    public static final ImportSafeguards NONE = new ImportSafeguards(Long.MAX_VALUE, false, null);
 }

@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * all nodes in the settings. If settings and membership have different addresses for a node, one of them is old: they are tried
  * in turn until the node is found. Lives on the loop.
  */
-final class PeerAddresses extends NodeComponent {
+final class MemberConnector extends NodeComponent {
     private static final int TURN_MILLIS = 5_000;
 
     private final NodeSettings settings;
@@ -30,7 +30,7 @@ final class PeerAddresses extends NodeComponent {
     /** Nodes for which the address in the membership is tried now, not that in the settings. */
     private final SortedSet<NodeId> byMembership = new TreeSet<>();
 
-    PeerAddresses(SharedNodeServices services) {
+    MemberConnector(SharedNodeServices services) {
         super(services);
         this.settings = services.settings();
         this.turn = new ReschedulableTimer(loop, this::takeTurns);
