@@ -1,6 +1,7 @@
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,7 +15,8 @@ import org.w3c.dom.NodeList;
 
 /**
  * Fails a stage whose tests have not really run: Maven also succeeds if it finds no test, or if a test skips itself because a
- * program is missing. The argument is the name of the stage, and the reports are those below the working directory.
+ * program is missing. The arguments are the name of the stage, and when Maven was started, in seconds since 1970. It reads the
+ * reports that were written since then below the working directory.
  */
 class TestReports {
     private static final Pattern REPORT = Pattern.compile(".*/target/(.*/)?\\w+-reports/TEST-[^/]*\\.xml");
@@ -27,27 +29,35 @@ class TestReports {
         String stage = arguments[0];
         int run = 0;
         int skipped = 0;
-        List<String> notRun = new ArrayList<>();
-        for (Path report : reports()) {
+        List<String> problems = new ArrayList<>();
+        for (Path report : reportsSince(Instant.ofEpochSecond(Long.parseLong(arguments[1])))) {
             NodeList tests = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(report.toFile())
                     .getElementsByTagName("testcase");
             for (int i = 0; i < tests.getLength(); i++) {
                 Element test = (Element) tests.item(i);
+                String name = test.getAttribute("classname") + "." + test.getAttribute("name");
                 if (test.getElementsByTagName("skipped").item(0) instanceof Element skip) {
                     skipped++;
                     String reason = (skip.getAttribute("message") + " " + skip.getTextContent()).strip();
                     if (!mayBeSkipped(reason, stage)) {
-                        notRun.add(test.getAttribute("classname") + "." + test.getAttribute("name") + ": "
+                        problems.add(name + " must run in this stage, but was skipped: "
                                 + reason.lines().findFirst().orElse("no reason"));
                     }
                 } else {
                     run++;
+                    // An option of Maven can make it ignore these.
+                    if (test.getElementsByTagName("failure").getLength() + test.getElementsByTagName("error").getLength() > 0) {
+                        problems.add(name + " has failed.");
+                    }
                 }
             }
         }
         System.out.printf("The stage %s has run %d tests, and skipped %d.%n", stage, run, skipped);
-        notRun.forEach(it -> System.err.println("This test must run in this stage, but was skipped: " + it));
-        System.exit(run > 0 && notRun.isEmpty() ? 0 : 1);
+        if (run == 0) {
+            problems.add("A stage must run at least one test.");
+        }
+        problems.forEach(System.err::println);
+        System.exit(problems.isEmpty() ? 0 : 1);
     }
 
     private static boolean mayBeSkipped(String reason, String stage) {
@@ -55,9 +65,10 @@ class TestReports {
         return other.find() ? !other.group(1).equals(stage) : DOES_NOT_APPLY.matcher(reason).find();
     }
 
-    private static List<Path> reports() throws IOException {
+    private static List<Path> reportsSince(Instant start) throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("."))) {
-            return files.filter(it -> REPORT.matcher(it.toString()).matches()).sorted().toList();
+            return files.filter(it -> REPORT.matcher(it.toString()).matches())
+                    .filter(it -> it.toFile().lastModified() >= start.toEpochMilli()).sorted().toList();
         }
     }
 }
