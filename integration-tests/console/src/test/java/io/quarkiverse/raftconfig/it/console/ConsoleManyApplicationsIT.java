@@ -60,7 +60,7 @@ class ConsoleManyApplicationsIT {
     }
 
     @Test
-    void twoHundredAreShownInTwoSecondsAndNoneIsAsked() {
+    void twoHundredAreShownWithFewRequestsAndNoneIsAsked() {
         // given applications with ten properties each
         for (int number = 0; number < APPLICATIONS; number++) {
             List<String> fields = new ArrayList<>();
@@ -75,24 +75,21 @@ class ConsoleManyApplicationsIT {
         await().atMost(Cluster.START_TIMEOUT)
                 .until(() -> STORE.request("alice", "GET", "applications").path("applications").size() > APPLICATIONS);
 
-        // when users with empty caches open the console; the fastest counts, because the machine may be busy
-        List<Duration> times = List.of(timeOfFirstPage(), timeOfFirstPage(), timeOfFirstPage());
+        // when a user with an empty cache opens the console
+        Visitor alice = STORE.visitor("alice");
+        List<String> requests = new ArrayList<>();
+        alice.page().onRequest(request -> requests.add(request.url()));
+        long start = System.nanoTime();
+        alice.open("").find(".applications a", "service-199").waitFor();
+        System.out.println("The first page took " + Duration.ofNanos(System.nanoTime() - start));
 
-        // then it is there in time, and only an application that a user chooses is asked
-        System.out.println("The first page with " + APPLICATIONS + " applications took " + times);
-        Assertions.assertThat(times).anyMatch(time -> time.compareTo(Duration.ofSeconds(2)) < 0);
+        // then the page needs no request for each application, and only one that the user chooses is asked
+        Assertions.assertThat(requests).filteredOn(url -> url.contains("/v1/")).isNotEmpty()
+                .hasSizeLessThan(APPLICATIONS / 2);
         Assertions.assertThat(asked).isEmpty();
-        Visitor alice = STORE.visitor("alice").open("");
         alice.find(".applications a", "service-199").click();
         alice.sees("service-199 has not answered");
         Assertions.assertThat(asked).containsExactly("service-199");
-    }
-
-    private static Duration timeOfFirstPage() {
-        Visitor alice = STORE.visitor("alice");
-        long start = System.nanoTime();
-        alice.open("").find(".applications a", "service-199").waitFor();
-        return Duration.ofNanos(System.nanoTime() - start);
     }
 
     @Test

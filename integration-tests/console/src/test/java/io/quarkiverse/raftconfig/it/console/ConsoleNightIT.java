@@ -171,9 +171,10 @@ class ConsoleNightIT {
     @Test
     void aTeamSeesOnlyItsApplicationWithTheUnitsAndDefaultsOfItsSettings() {
         Visitor olga = STORE.visitor("olga").open("");
-        assertThat(olga.page().locator("#application option")).hasText("orders");
+        // With a list, the assertion waits while there are more options: the page first opens on all applications.
+        assertThat(olga.page().locator("#application option")).hasText(new String[] { "orders" });
         olga.go("Overview");
-        assertThat(olga.page().locator(".applications a")).hasText("orders");
+        assertThat(olga.page().locator(".applications a")).hasText(new String[] { "orders" });
         olga.sees("orders is in order");
         olga.select("warehouse.count-every");
         olga.sees("a schedule, by default 12h");
