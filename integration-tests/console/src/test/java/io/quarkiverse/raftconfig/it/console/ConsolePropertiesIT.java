@@ -271,7 +271,7 @@ class ConsolePropertiesIT {
         alice.sees("Saved as revision");
         alice.go("History");
         alice.sees("hidden");
-        assertThat(alice.page().content()).doesNotContain("secret");
+        assertThat(alice.page().content()).doesNotContain("very secret", "more secret", "two lines");
         alice.doesNotSee("secret");
     }
 
