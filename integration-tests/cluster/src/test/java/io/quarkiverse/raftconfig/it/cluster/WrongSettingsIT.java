@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /** A wrong value of an opened setting is rejected, or the application starts with it. */
-@Tag("processes")
+@Tag("restarts")
 class WrongSettingsIT {
 
     private static final String SETTING = SharedStore.SETTING;
