@@ -34,7 +34,7 @@ import com.fasterxml.jackson.databind.JsonNode;
  * No service uses a wrong value while all looks well. One member of the shop is the store. It has a key for secrets, and
  * rejects unchecked writes. The applications {@code orders} and {@code billing} follow it, and have no key.
  */
-@Tag("restarts")
+@Tag("processes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WrongValuesIT {
     private static final String SETTING = SharedStore.SETTING;
