@@ -68,7 +68,8 @@ class ExecutableIT {
 
             // and they accept and reject the same values for each name, with the same words
             List<String> rejected = new ArrayList<>();
-            for (String declared : schema.json().path("declarations").findValuesAsText("name")) {
+            for (String declared : schema.json().path("declarations").valueStream().map(it -> it.path("name").asText())
+                    .toList()) {
                 String name = declared.replace("[*]", "%5B0%5D").replace("*", "key");
                 for (String value : List.of("", "x y", "-1", "7", "101", "1.5", "3s", "99999999999", "a,b")) {
                     List<String> problems = problems(jvm, name, value);

@@ -235,7 +235,7 @@ class SharedStoreIT {
         soon().untilAsserted(() -> {
             store.reset();
             assertThat(accepted(operator.importFile("application=orders&skip=refused", used + refused)).path("skipped")
-                    .findValuesAsText("name"))
+                    .valueStream().map(it -> it.path("name").asText()))
                     .containsExactlyInAnyOrder("%orders.quarkus.http.port", "%orders.jobs.report", "%orders.hours.opnes",
                             "%orders.hours.holidays.easter.opens");
         });
