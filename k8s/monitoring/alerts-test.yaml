@@ -248,7 +248,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: a uses old values of 2 properties until it restarts
-              description: GET /nodes/{id}/effective has their names in restartPending. Restart the instance, or roll back.
+              description: GET /nodes/{id}/effective has their names in restartPending. Roll back, or restart the instance unless RaftConfigStartsFail fires for its application.
 
   - name: a value that the application can't use
     interval: 1m
@@ -265,6 +265,26 @@ tests:
             exp_annotations:
               summary: a can't use 1 new values, and keeps the earlier ones
               description: The log has their names (RAFTCFG05301, RAFTCFG05307). Correct the values, or roll back.
+
+  - name: starts that fail, and then a good one
+    interval: 1m
+    input_series:
+      - series: raft_config_starts_failed{job="store", instance="a"}
+        values: "0 1 2x4 0x5"
+      - series: raft_config_starts_failed{job="store", instance="b"}
+        values: "0 1 2x4 0x5"
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: RaftConfigStartsFail
+      - eval_time: 5m
+        alertname: RaftConfigStartsFail
+        exp_alerts:
+          - exp_labels: {severity: critical, job: store}
+            exp_annotations:
+              summary: "An application of store fails to start. Failed starts: 2"
+              description: Don't restart its other instances. "raft-config status" and the console name the application, list the changes since its last good start, and offer the rollback.
+      - eval_time: 10m
+        alertname: RaftConfigStartsFail
 
   - name: a proposal that waits
     interval: 1m

@@ -103,7 +103,16 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} uses old values of {{ $value }} properties until it restarts"
-          description: GET /nodes/{id}/effective has their names in restartPending. Restart the instance, or roll back.
+          description: GET /nodes/{id}/effective has their names in restartPending. Roll back, or restart the instance unless RaftConfigStartsFail fires for its application.
+      - alert: RaftConfigStartsFail
+        # All members have the same number.
+        expr: max by (namespace, job) (raft_config_starts_failed) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "An application of {{ $labels.job }} fails to start. Failed starts: {{ $value }}"
+          description: Don't restart its other instances. "raft-config status" and the console name the application, list the changes since its last good start, and offer the rollback.
       - alert: RaftConfigProposalWaits
         # Every node has the gauge. The leader's gives one alert for the store.
         expr: max by (namespace, job) (raft_config_proposals_waiting and raft_config_leading == 1) > 0

@@ -67,6 +67,11 @@ public record TimeLimits(int factor) {
         return 5_000 * factor;
     }
 
+    /** For a process that ends to report how its start has ended. */
+    public int startReportMillis() {
+        return 500 * factor;
+    }
+
     /** For another member to count its instances. */
     public int censusMillis() {
         return 1_500 * factor;

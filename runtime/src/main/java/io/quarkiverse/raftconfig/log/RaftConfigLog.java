@@ -384,11 +384,9 @@ public interface RaftConfigLog extends BasicLogger {
     void valuesLeftOut(String nodeId, String values);
 
     @LogMessage(level = Logger.Level.ERROR)
-    @Message(id = 1226, value = "Node %s started, but the application did not. If a replicated value is the cause, correct it "
-            + "through the HTTP API of another replica, and restart this one. If no majority runs, first start enough replicas "
-            + "without that value: set the environment variable QUARKUS_RAFT_CONFIG_STARTUP_VALUES=%s "
-            + "(quarkus.raft-config.startup.values). %s")
-    void applicationFailed(String nodeId, String valuesBefore, String changes);
+    @Message(id = 1226, value = "The application on node %s did not start. %s If a stored value is the cause, don't restart "
+            + "other instances, and %s.")
+    void applicationFailed(String nodeId, String changes, String remedy);
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1227, value = "Node %s listens on port %d (quarkus.raft-config.peer.port), but "

@@ -36,6 +36,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private final Node node;
     private final SecretEncryption encryption;
     private final LoopMonitor monitor;
+    private final StartReporter startReporter;
     private final WorkTimeMetrics times;
     private final @Nullable FileCredentials certificates;
     private volatile @Nullable ConfigClient client;
@@ -57,6 +58,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
         this.times = times;
         this.certificates = certificates;
         this.monitor = new LoopMonitor(loop);
+        this.startReporter = new StartReporter(this);
         node.caughtUp().thenRun(() -> settled = true);
     }
 
@@ -104,6 +106,10 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
 
     LastStartOutcome lastStart() {
         return lastStart;
+    }
+
+    StartReporter startReporter() {
+        return startReporter;
     }
 
     void enter(StartPhase next) {
@@ -154,6 +160,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
      */
     void applicationStops(Runnable goOn) {
         stopping = true;
+        startReporter.applicationStops();
         if (node instanceof MemberNode member) {
             member.delayStop(settings.mapping().shutdown().majorityTimeout().toMillis()).thenRun(goOn);
         } else {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
@@ -73,6 +74,8 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
                 () -> node.application().components().rejections().size());
         gauge("restart.pending", "The properties of which this instance uses an older value until it restarts",
                 () -> node.application().outdatedValueFinder().find(name -> true).size());
+        gauge("starts.failed", "On a member, the starts of all applications that have failed since their last good start",
+                this::failedStarts);
         gauge("proposals.waiting", "The proposals that wait for an approval, without outdated ones", () -> {
             ClientVisibleState state = node.node().state().visible();
             return state.proposals().stream().filter(state::holds).count();
@@ -188,6 +191,12 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
     /** Both roles have the same metrics. What only a member has is 0 on a follower. */
     private Supplier<Number> ofMember(Function<MemberStatus, Number> value) {
         return () -> node.status() instanceof MemberStatus member ? value.apply(member) : 0;
+    }
+
+    private int failedStarts() {
+        return node.node() instanceof MemberNode member
+                ? member.applications().starts().failures().stream().mapToInt(it -> it.failures().size()).sum()
+                : 0;
     }
 
     private long ageMillis() {

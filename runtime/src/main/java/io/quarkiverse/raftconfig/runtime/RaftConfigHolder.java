@@ -144,6 +144,7 @@ public final class RaftConfigHolder {
             if (sourcePhase != null) {
                 sourcePhase.attempt().explainFailure();
             }
+            node.startReporter().nodeStops();
             node.close();
         }
     }

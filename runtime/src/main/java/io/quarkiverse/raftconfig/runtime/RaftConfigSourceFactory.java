@@ -1,11 +1,13 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbAvailability;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
@@ -71,6 +73,7 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         SourceReadyPhase sourcePhase = SourceReadyPhase.of(node, schema, builderSettings, reads, context.getProfiles(),
                 notMapped(context, schema).and(name -> !builderSettings.ignores(name)),
                 isTrue(context, Config.PROPERTY_EXPRESSIONS_ENABLED, true));
+        node.startReporter().begin(build(context, settings, schema), sourcePhase.attempt().first().revision());
         // Before any extension connects with a wrong password.
         new UnreadableSecrets(sourcePhase, settings.profiles(context.getProfiles()), context::getValue, context::iterateNames)
                 .requireNoneOnFollower();
@@ -79,6 +82,13 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         security.guardsAgainst(source);
         listing.protects(source);
         return List.of(source, source.lastValues());
+    }
+
+    /** As {@link ApplicationReadyPhase#build}, which a start that fails may never reach. */
+    private static ApplicationBuild build(ConfigSourceContext context, ValidatedSettings settings, Schema schema) {
+        String name = settings.application()
+                .or(() -> Optional.ofNullable(SettingsReader.value(context, "quarkus.application.name"))).orElse("application");
+        return new ApplicationBuild(name, schema.fingerprint(), settings.profiles(context.getProfiles()));
     }
 
     /**

@@ -31,6 +31,7 @@ final class StartAttempt {
         long revision = first().revision();
         first = null;
         node.onFileThread(() -> node.lastStart().succeed(revision));
+        node.startReporter().started();
     }
 
     /** If the application ends before it has started, logs what to do in case a replicated value is the cause. */
@@ -40,7 +41,13 @@ final class StartAttempt {
             StartFailureSuspects suspects = StartFailureSuspects.of(read.committed(),
                     name -> isRead.test(name) && !node.nameRules().isProtected(name),
                     node.lastStart().revision());
-            RaftConfigLog.LOG.applicationFailed(node.id(), suspects.valuesBefore(), suspects.changes());
+            RaftConfigLog.LOG.applicationFailed(node.id(), suspects.changes(), remedy(suspects));
         }
+    }
+
+    private String remedy(StartFailureSuspects suspects) {
+        return node.node().isFollower() ? "correct it in the store. \"raft-config status\" shows how to roll back"
+                : "correct it through the HTTP API of another replica. If no majority runs, first start one with "
+                        + "QUARKUS_RAFT_CONFIG_STARTUP_VALUES=" + suspects.valuesBefore();
     }
 }

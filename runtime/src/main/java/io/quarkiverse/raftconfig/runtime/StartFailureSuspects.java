@@ -3,7 +3,6 @@ package io.quarkiverse.raftconfig.runtime;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -20,8 +19,10 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
  * @param valuesBefore the value of {@code startup.values} that starts the application without these changes
  * @param changes a sentence about each property, who has changed it, and when
  */
-record StartFailureSuspects(String valuesBefore, String changes) {
+public record StartFailureSuspects(String valuesBefore, String changes) {
     private static final String NONE = "none";
+    /** So that the message stays short. */
+    private static final int SHOWN_MAX = 3;
 
     /**
      * @param read what the application has read
@@ -34,14 +35,24 @@ record StartFailureSuspects(String valuesBefore, String changes) {
             return new StartFailureSuspects(NONE, last.isEmpty() ? "But the history has no change of a property that it reads."
                     : "The last changes were: " + shown(last) + ".");
         }
-        Map<String, Revision> changed = changed(read, isRead, lastGood);
-        Set<String> different = read.diff(lastGood, read.revision(), "").stream().map(PropertyChange::name)
-                .collect(Collectors.toSet());
-        changed.keySet().retainAll(different);
+        Map<String, Revision> changed = differingFrom(lastGood, read, isRead);
         String since = " since the application last started on this node, at revision " + lastGood;
         return changed.isEmpty() ? new StartFailureSuspects(NONE, "But no replicated property has changed" + since + ".")
                 : new StartFailureSuspects(lastGood == 0 ? NONE : lastGood.toString(),
                         "Changed" + since + ": " + shown(changed) + ".");
+    }
+
+    /**
+     * The properties that differ from {@code revision}, each with its last change; the newest first. If the history does not
+     * reach that revision, those that it shows as changed.
+     */
+    public static Map<String, Revision> differingFrom(long revision, ClientVisibleState state, Predicate<String> isRead) {
+        Map<String, Revision> changed = changed(state, isRead, revision);
+        if (!changed.isEmpty() && state.reaches(revision)) {
+            changed.keySet().retainAll(
+                    state.diff(revision, state.revision(), "").stream().map(PropertyChange::name).collect(Collectors.toSet()));
+        }
+        return changed;
     }
 
     /** The last revision that changed each property after {@code since}; the newest first. */
@@ -57,8 +68,11 @@ record StartFailureSuspects(String valuesBefore, String changes) {
     }
 
     private static String shown(Map<String, Revision> changed) {
-        return PropertyName.shortened(changed.entrySet(), it -> it.getKey() + " (revision " + it.getValue().revision()
-                + (it.getValue().by().isEmpty() ? "" : " by " + it.getValue().by())
-                + " at " + it.getValue().at().truncatedTo(ChronoUnit.SECONDS) + ")");
+        String newest = changed.entrySet().stream().limit(SHOWN_MAX)
+                .map(it -> PropertyName.printable(it.getKey() + " (revision " + it.getValue().revision()
+                        + (it.getValue().by().isEmpty() ? "" : " by " + it.getValue().by())
+                        + " at " + it.getValue().at().truncatedTo(ChronoUnit.SECONDS) + ")"))
+                .collect(Collectors.joining(", "));
+        return changed.size() <= SHOWN_MAX ? newest : newest + " and " + (changed.size() - SHOWN_MAX) + " more";
     }
 }

@@ -62,7 +62,7 @@ class StartFailureSuspectsTest {
         for (Long lastGood : new Long[] { null, 77L }) {
             assertThat(explain(lastGood).valuesBefore()).isEqualTo("none");
             assertThat(explain(lastGood).changes()).startsWith("The last changes were: shop.n29 (revision 30 by ann at ")
-                    .endsWith(" and 10 more.").doesNotContain("canary");
+                    .endsWith(" and 27 more.").hasSizeLessThan(250).doesNotContain("canary");
         }
     }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
@@ -80,5 +81,9 @@ public interface ConnectedFollowers extends TrialParticipant.Below {
 
     /** @param listener called now, and when {@link #builds} or {@link #buildConstraints} have changed. Replaces the last one */
     default void onNewBuilds(Runnable listener) {
+    }
+
+    /** @param listener gets the starts that followers have reported, and then each later report. Replaces the last one */
+    default void onStarts(Consumer<List<InstanceStart>> listener) {
     }
 }

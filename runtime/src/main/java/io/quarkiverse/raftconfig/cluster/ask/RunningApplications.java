@@ -64,6 +64,7 @@ public final class RunningApplications {
     private final NodeEventLoop loop;
     private final long ownerMillis;
     private final ExpectedApplications expected;
+    private final StartReports starts;
     private volatile @Nullable QueryableApplication own;
     private volatile @Nullable BuildConstraints ownConstraints;
     /** Of all builds on all nodes. */
@@ -86,6 +87,11 @@ public final class RunningApplications {
         this.loop = loop;
         this.ownerMillis = ownerMillis;
         this.expected = new ExpectedApplications(ownerMillis);
+        this.starts = new StartReports(messenger, loop, this::builds);
+    }
+
+    public StartReports starts() {
+        return starts;
     }
 
     /**
@@ -118,6 +124,7 @@ public final class RunningApplications {
         ofMembers.keySet().retainAll(connected);
         connected.forEach(member -> ofMembers.putIfAbsent(member, NOT_ANNOUNCED));
         announce();
+        starts.connected(connected);
     }
 
     public void announced(NodeId member, FeedFrame.Builds builds) {

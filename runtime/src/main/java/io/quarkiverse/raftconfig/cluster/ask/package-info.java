@@ -19,6 +19,7 @@
  * {@code writes.UsageRules} has the rules that need the results. Connections are behind {@link MemberMessenger} and
  * {@link ConnectedFollowers}, which {@code cluster.node.feed.FeedServer} implements.
  * A node knows which builds run below it from its {@code cluster.follow.FollowerCensus}.
+ * {@link StartReports} knows whose starts have failed.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.cluster.ask;

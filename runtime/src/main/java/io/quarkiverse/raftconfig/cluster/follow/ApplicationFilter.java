@@ -108,6 +108,8 @@ final class ApplicationFilter {
         } else if (frame instanceof FeedFrame.Census census) {
             return passedIf(census.builds().keySet().stream().allMatch(it -> isOwn(it) || it.equals(ApplicationBuild.UNKNOWN)),
                     census);
+        } else if (frame instanceof FeedFrame.Starts starts) {
+            return passedIf(starts.own() != null && isOwn(starts.own().build()) && starts.others().isEmpty(), starts);
         } else if (frame instanceof FeedFrame.Tried tried) {
             return trial == null || trial != tried.trial() ? new Ignored() : passedIf(isOfOneInstance(tried.tally()), tried);
         } else if (frame instanceof FeedFrame.Answer answer) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
@@ -128,6 +129,21 @@ public sealed interface FeedFrame {
                     instances,
                     BuildInstances::and)));
             return new Census(Collections.unmodifiableSortedMap(all));
+        }
+    }
+
+    /**
+     * From a follower, at first and after changes: how starts have ended. Members pass these on to each other, and answer with
+     * an empty frame. Nodes of an earlier version ignore it.
+     *
+     * @param own the start of the follower that sends it; null if there is no news of that
+     * @param others those that other nodes have reported to the sender
+     */
+    record Starts(@Nullable InstanceStart own, List<InstanceStart> others) implements FeedFrame {
+        public static final Starts EMPTY = new Starts(null, List.of());
+
+        public Starts {
+            others = List.copyOf(others);
         }
     }
 

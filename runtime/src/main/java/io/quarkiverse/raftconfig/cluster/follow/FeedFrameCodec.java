@@ -142,7 +142,11 @@ public final class FeedFrameCodec {
             .add(13, FeedFrame.Census.class, (out, it) -> ApplicationCodec.writeCensus(out, it.builds()),
                     (in, version) -> new FeedFrame.Census(ApplicationCodec.census(in, version)))
             .add(14, FeedFrame.Rejected.class, (out, it) -> {
-            }, in -> new FeedFrame.Rejected());
+            }, in -> new FeedFrame.Rejected())
+            .add(15, FeedFrame.Starts.class,
+                    (out, it) -> out.optional(it.own(), ApplicationCodec::write).all(it.others(), ApplicationCodec::write),
+                    in -> new FeedFrame.Starts(in.optional(ApplicationCodec::instanceStart),
+                            in.all(45, ApplicationCodec::instanceStart)));
 
     private FeedFrameCodec() {
     }

@@ -55,6 +55,10 @@ public final class FeedProtocol {
     public void publish(FeedStatus now) {
         FeedStatus before = status;
         status = now;
+        if (before != null && !before.cluster().equals(now.cluster())) {
+            // Revisions of different clusters can't be compared.
+            census.starts().clear();
+        }
         if (before != null && (before.state() != now.state() || !before.cluster().equals(now.cluster()))) {
             updateHolders(before, now);
         }
@@ -124,7 +128,7 @@ public final class FeedProtocol {
         } else if (passed instanceof FeedFrame.Resume resume) {
             feed.resume(resume);
         } else if (passed != null) {
-            census.received(link, passed, identity.mayServe());
+            census.received(now, link, passed, identity.mayServe());
         }
         return null;
     }
@@ -248,8 +252,14 @@ public final class FeedProtocol {
         return feed == null ? null : feed.next(now, status);
     }
 
-    public void closed(long link) {
-        feeds.remove(link);
+    public void closed(long now, long link) {
+        FollowerFeed feed = feeds.remove(link);
+        // The system closes the connections of a killed process at once. Silence rather means that the network has failed, and
+        // healthy followers leave a source that has referred them, or whose state nobody confirms.
+        if (feed != null && !feed.isOver(now) && !feed.isReferred() && status != null
+                && now - status.confirmedAtMillis() <= FeedTiming.AGE_MILLIS_MAX / 2) {
+            census.lost(now, link);
+        }
         census.remove(link);
     }
 

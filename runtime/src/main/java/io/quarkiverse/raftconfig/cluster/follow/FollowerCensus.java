@@ -12,12 +12,13 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 
 /**
  * All that a node knows about the instances that follow it, directly or through others. Not thread-safe.
  * <p>
- * Each direct follower reports for itself and for those below it. It uses four frames, because they change at different rates,
+ * Each direct follower reports for itself and for those below it. It uses five frames, because they change at different rates,
  * and earlier versions send only some of them:
  *
  * <pre>
@@ -25,10 +26,12 @@ import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
  * Builds    which builds can be asked               {@link #builds}, {@link #buildConstraints}
  * Pending   how many need a restart                 {@link #outdated}
  * Census    the condition of each build             {@link #instances}
+ * Starts    how their starts have ended             {@link #starts}
  * </pre>
  */
 public final class FollowerCensus {
     private final SortedMap<Long, Subtree> byLink = new TreeMap<>();
+    private final StartTable starts = new StartTable();
     /** Null if it must be computed again. */
     private @Nullable SortedSet<ApplicationBuild> builds;
     /** Null if it must be computed again. */
@@ -43,6 +46,9 @@ public final class FollowerCensus {
         FeedFrame.Builds announced;
         OutdatedInstances outdated = OutdatedInstances.NONE;
         FeedFrame.Census instances = FeedFrame.Census.EMPTY;
+        /** Of the direct follower. */
+        @Nullable
+        InstanceStart start;
 
         Subtree(FollowerFeed feed) {
             this.feed = feed;
@@ -84,12 +90,12 @@ public final class FollowerCensus {
     }
 
     /**
-     * Records one of the four frames. Ignores other frames, and those of a follower that is not counted.
+     * Records one of the five frames. Ignores other frames, and those of a follower that is not counted.
      *
      * @param mayServe whether the follower can have others below it. If not, its builds and their conditions count as those of
      *        one instance
      */
-    void received(long link, FeedFrame frame, boolean mayServe) {
+    void received(long now, long link, FeedFrame frame, boolean mayServe) {
         Subtree subtree = byLink.get(link);
         if (subtree == null) {
             return;
@@ -107,7 +113,28 @@ public final class FollowerCensus {
             outdated = null;
         } else if (frame instanceof FeedFrame.Census census) {
             subtree.instances = mayServe ? census : firstInstance(census);
+        } else if (frame instanceof FeedFrame.Starts reported) {
+            if (reported.own() != null) {
+                subtree.start = reported.own();
+                starts.add(now, reported.own());
+            }
+            if (mayServe) {
+                reported.others().forEach(start -> starts.add(now, start));
+            }
         }
+    }
+
+    /** The connection of a direct follower has ended without a known reason. Those below it may still run. */
+    void lost(long now, long link) {
+        Subtree subtree = byLink.get(link);
+        if (subtree != null && subtree.start != null && !subtree.start.outcome().isFinal()) {
+            starts.add(now, subtree.start.with(InstanceStart.Outcome.LOST));
+        }
+    }
+
+    /** Unlike the other views, it also has instances that have left. */
+    public StartTable starts() {
+        return starts;
     }
 
     private static FeedFrame.Census firstInstance(FeedFrame.Census census) {

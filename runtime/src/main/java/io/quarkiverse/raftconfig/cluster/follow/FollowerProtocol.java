@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
@@ -79,6 +80,12 @@ public final class FollowerProtocol {
     private OutdatedInstances reportedOutdated = OutdatedInstances.NONE;
     private FeedFrame.Census counted = FeedFrame.Census.EMPTY;
     private long countedAtMillis;
+    private @Nullable InstanceStart ownStart;
+    /** The cluster whose revision {@link #ownStart} has. */
+    private @Nullable ClusterId clusterAtStart;
+    private boolean isStartReported;
+    /** The version of the starts below this node that the source knows. */
+    private long reportedStarts;
 
     private final List<FollowEffects.Close> close = new ArrayList<>();
     private final List<FollowEffects.Dial> dial = new ArrayList<>();
@@ -126,6 +133,16 @@ public final class FollowerProtocol {
         ownCondition = condition;
     }
 
+    /** Sets how the start of the application on this node stands. Reported at the next step, and to each later source. */
+    public void reportStart(InstanceStart start) {
+        FeedStatus status = feedStatus();
+        if (ownStart == null && status != null) {
+            clusterAtStart = status.cluster();
+        }
+        ownStart = start;
+        isStartReported = false;
+    }
+
     /** There is a trial: this node stays with its source for now, because it would seem to be lost. */
     public void stay(long now) {
         if (source != null && candidate == null) {
@@ -144,6 +161,7 @@ public final class FollowerProtocol {
         if (source != null) {
             report(now, source);
             announce(now, source);
+            reportStarts(source);
             sendUp(source, requests.toSend(now, false));
         }
         FollowEffects effects = new FollowEffects(close, dial, send, requests.answers(now, feedStatus()), wakeAtMillis());
@@ -266,6 +284,8 @@ public final class FollowerProtocol {
         announced = null;
         reportedOutdated = OutdatedInstances.NONE;
         counted = FeedFrame.Census.EMPTY;
+        isStartReported = false;
+        reportedStarts = 0;
         onAlive(now, upstream, alive);
         sendUp(upstream, requests.toSend(now, true));
     }
@@ -474,6 +494,22 @@ public final class FollowerProtocol {
             announced = builds;
             announcedAtMillis = now;
             sendUp(upstream, List.of(builds));
+        }
+    }
+
+    private void reportStarts(FeedSource upstream) {
+        FeedStatus status = feedStatus();
+        if (status == null || !status.cluster().equals(upstream.cluster)) {
+            return;
+        }
+        InstanceStart start = ownStart == null || isStartReported || !status.cluster().equals(clusterAtStart) ? null
+                : ownStart.over(upstream.link);
+        StartTable below = feedProtocol.census().starts();
+        List<InstanceStart> others = below.since(reportedStarts);
+        isStartReported = true;
+        reportedStarts = below.version();
+        if (start != null || !others.isEmpty()) {
+            sendUp(upstream, List.of(new FeedFrame.Starts(start, others)));
         }
     }
 

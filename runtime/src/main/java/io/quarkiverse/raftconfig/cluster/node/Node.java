@@ -7,6 +7,7 @@ import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
 import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
@@ -47,6 +48,13 @@ public interface Node {
 
     /** Announces what writes must know about the application on this node. Called before {@link #runs}, and after changes. */
     void reportConstraints(BuildConstraints buildConstraints);
+
+    /**
+     * Reports to the members how the start of the application on this node stands.
+     *
+     * @return completes when the report is sent, or can't be sent now
+     */
+    CompletionStage<Void> reportStart(InstanceStart start);
 
     /** Completes when this node has applied {@code revision}; fails as {@link #readLinearizable}. */
     CompletionStage<PublishedState> awaitRevision(long revision, long timeoutMillis);

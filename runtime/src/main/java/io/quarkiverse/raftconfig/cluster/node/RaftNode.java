@@ -24,6 +24,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrameCodec;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
@@ -272,6 +273,9 @@ public final class RaftNode implements MemberNode {
         if (frame instanceof FeedFrame.Builds report) {
             applications.announced(from, report);
             return CompletableFuture.completedFuture(message);
+        } else if (frame instanceof FeedFrame.Starts starts) {
+            var unused = applications.starts().add(starts.others());
+            return CompletableFuture.completedFuture(FeedFrameCodec.encode(FeedFrame.Starts.EMPTY));
         } else if (frame instanceof FeedFrame.Census) {
             return applications.census().thenApply(FeedFrameCodec::encode);
         } else if (frame instanceof FeedFrame.Try request) {
@@ -307,6 +311,11 @@ public final class RaftNode implements MemberNode {
     @Override
     public void reportConstraints(BuildConstraints buildConstraints) {
         applications.reportConstraints(buildConstraints);
+    }
+
+    @Override
+    public CompletionStage<Void> reportStart(InstanceStart start) {
+        return applications.starts().add(List.of(start));
     }
 
     @Override
@@ -346,6 +355,9 @@ public final class RaftNode implements MemberNode {
     public void serves(ConnectedFollowers own) {
         followers = own;
         own.onNewBuilds(applications::announce);
+        own.onStarts(starts -> {
+            var unused = applications.starts().add(starts);
+        });
         applications.expectFollowers(caughtUp().thenApply(done -> state().visible().profiles()));
     }
 

@@ -23,6 +23,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
 import io.quarkiverse.raftconfig.cluster.ask.model.PropertyUsage;
@@ -262,6 +263,14 @@ class ApplicationFilterTest {
     }
 
     @Test
+    void itReportsItsOwnStart() {
+        followWithToken();
+        receive(new FeedFrame.Starts(failedStart(OWN), List.of()));
+
+        assertThat(feedProtocol.census().starts().since(0)).containsExactly(failedStart(OWN));
+    }
+
+    @Test
     void aFrameForAnotherApplicationEndsTheLink() {
         FailedReader reader = new FailedReader("a bean", "a reason");
         PropertyCheckResult propertyResult = new PropertyCheckResult(PropertyUsage.UNUSED, false, "is unknown", null, false,
@@ -272,6 +281,8 @@ class ApplicationFilterTest {
                 announcement(new ApplicationBuild("orders", "1", List.of("orders", "billing"))),
                 new FeedFrame.Pending(OutdatedInstances.of(List.of("%billing.a"))),
                 FeedFrame.Census.of(BILLING, BuildInstances.of(1, 1)),
+                new FeedFrame.Starts(failedStart(BILLING), List.of()),
+                new FeedFrame.Starts(failedStart(OWN), List.of(failedStart(BILLING))),
                 tried(BILLING, "orders"), tried(OWN, "billing"),
                 new FeedFrame.Tried(TRIAL, FeedFrame.Step.CALL, TrialTally.open(2)),
                 new FeedFrame.Answer(1,
@@ -290,7 +301,7 @@ class ApplicationFilterTest {
             assertThat(receive(frame)).as("what the host gets of a forged frame: %s", frame).isNull();
 
             assertThat(feedProtocol.over(now)).as("the links that a forged frame ends: %s", frame).containsExactly(LINK);
-            feedProtocol.closed(LINK);
+            feedProtocol.closed(now, LINK);
         }
     }
 
@@ -381,6 +392,10 @@ class ApplicationFilterTest {
 
     private static FeedFrame writeOf(StampedCommand command) {
         return new FeedFrame.Ask(1, 1_000, new FeedRequest.Write(CLUSTER, Bytes.wrap(CommandCodec.encode(command))));
+    }
+
+    private static InstanceStart failedStart(ApplicationBuild build) {
+        return new InstanceStart(1, build, "node", 1, 0, 1, InstanceStart.Outcome.FAILED);
     }
 
     private static FeedFrame announcement(ApplicationBuild build) {

@@ -29,6 +29,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
 import io.quarkiverse.raftconfig.cluster.ask.model.PropertyUsage;
@@ -68,6 +69,12 @@ class FeedFrameCodecTest {
         golden.put(new FeedFrame.Follow(5, "a:1"), "00 01 01 00000010 0000000000000005 01 00000003 613a31");
         golden.put(new FeedFrame.Follow(5, "a:1", true), "00 02 01 00000011 0000000000000005 01 00000003 613a31 01");
         golden.put(new FeedFrame.Rejected(), "00 01 0e 00000000");
+        golden.put(FeedFrame.Starts.EMPTY, "00 01 0f 00000005 00 00000000");
+        InstanceStart start = new InstanceStart(-1, new ApplicationBuild("a", "1"), "n", 7, 8, 2, InstanceStart.Outcome.OPEN);
+        String startHex = "ffffffffffffffff 00000001 61 00000001 31 00000001 6e "
+                + "0000000000000007 0000000000000008 0000000000000002 ";
+        golden.put(new FeedFrame.Starts(start, List.of(start.with(InstanceStart.Outcome.GOOD))),
+                "00 01 0f 00000065 01 " + startHex + "00 00000001 " + startHex + "05");
         golden.put(new FeedFrame.Resume(CLUSTER, null), "00 01 02 00000011 " + CLUSTER_HEX + " 00");
         golden.put(new FeedFrame.Resume(CLUSTER, new ResumePoint(7, -2, 3)),
                 "00 01 02 00000029 " + CLUSTER_HEX + " 01 0000000000000007 fffffffffffffffe 0000000000000003");

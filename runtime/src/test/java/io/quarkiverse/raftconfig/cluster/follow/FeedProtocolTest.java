@@ -92,7 +92,7 @@ class FeedProtocolTest {
         // when somebody waits for revision 7, and one is lost before it has it
         SortedMap<Long, FeedFrame.Report> asked = feedProtocol.belowByLink();
         assertThat(feedProtocol.awaited(7, asked)).isEqualTo(new FeedResponse.Awaited(32, 21, 0));
-        feedProtocol.closed(2);
+        feedProtocol.closed(0, 2);
 
         // then it is reported as lost
         assertThat(feedProtocol.awaited(7, asked)).isEqualTo(new FeedResponse.Awaited(32, 0, 21));
@@ -154,7 +154,7 @@ class FeedProtocolTest {
         follow(2, "two:1");
         feedProtocol.received(now, 2, new FeedFrame.Builds(builds("b", 1)), FollowerIdentity.PEER);
         assertThat(feedProtocol.census().builds()).hasSize(1_024).contains(ApplicationBuild.UNKNOWN);
-        feedProtocol.closed(2);
+        feedProtocol.closed(0, 2);
         feedProtocol.received(now, 1, new FeedFrame.Builds(builds("a", 1_025)), FollowerIdentity.PEER);
         assertThat(feedProtocol.census().builds()).hasSize(1_024).contains(ApplicationBuild.UNKNOWN);
     }

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -8,6 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
@@ -48,6 +50,16 @@ final class Follower extends Node {
         followerProtocol = new FollowerProtocol(settings, feedProtocol, tree.generator);
         followerProtocol.runs(build);
         step(new FollowInput.TimePassed());
+    }
+
+    void reportStart(InstanceStart start) {
+        followerProtocol.reportStart(start);
+        step(new FollowInput.TimePassed());
+    }
+
+    /** As a proxy that restarts: both ends see the connection close. */
+    void resetLinks() {
+        List.copyOf(sources.values()).forEach(Link::close);
     }
 
     @Override

@@ -103,7 +103,7 @@ abstract class Node {
 
     final void closedBelow(Link link) {
         if (followers.remove(link.aboveId) != null) {
-            feedProtocol.closed(link.aboveId);
+            feedProtocol.closed(tree.now(), link.aboveId);
         }
     }
 

@@ -17,6 +17,8 @@ import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedStarts;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
@@ -56,6 +58,26 @@ class FollowersOfMembersTest {
         long begunAt = cluster.time().nowMillis();
         assertThat(await(members.get(1))).isEqualTo(new FeedResponse.Awaited(20, 0, 2));
         assertThat(cluster.time().nowMillis() - begunAt).isBetween(500L, 600L);
+    }
+
+    @Test
+    void everyMemberKnowsAFailedStartAlsoAfterItsRestart() {
+        // given a member that is down
+        cluster.crash(members.get(2));
+
+        // when another one learns of a failed start, and the first comes back
+        InstanceStart failed = new InstanceStart(1, new ApplicationBuild("orders", "1"), "orders-1", 20,
+                cluster.node(members.get(0)).wallClockMillis(), 1, InstanceStart.Outcome.FAILED);
+        var unused = cluster.node(members.get(0)).reportStart(failed);
+        cluster.time().passMillis(1_000);
+        cluster.crash(members.get(0));
+        cluster.start(members.get(2));
+        cluster.start(members.get(0));
+        cluster.time().passMillis(10_000);
+
+        // then all give the same answer
+        assertThat(members).allSatisfy(member -> assertThat(cluster.node(member).applications().starts().failures())
+                .containsExactly(new FailedStarts(null, List.of(failed))));
     }
 
     @Test

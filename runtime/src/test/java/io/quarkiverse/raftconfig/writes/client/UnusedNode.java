@@ -12,6 +12,7 @@ import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
 import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
@@ -115,6 +116,11 @@ abstract class UnusedNode implements MemberNode {
 
     @Override
     public boolean wasTried(Revision revision) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public CompletionStage<Void> reportStart(InstanceStart start) {
         throw new UnsupportedOperationException();
     }
 

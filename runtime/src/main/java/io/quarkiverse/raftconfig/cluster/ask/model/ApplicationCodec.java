@@ -27,6 +27,9 @@ public final class ApplicationCodec {
             CheckRequest.Topic.TYPES,
             CheckRequest.Topic.NEXT_START, CheckRequest.Topic.NEW_VALUES);
     private static final List<ChangeEffect> EFFECTS = List.of(ChangeEffect.LIVE, ChangeEffect.RESTART, ChangeEffect.UNUSED);
+    private static final List<InstanceStart.Outcome> OUTCOMES = List.of(InstanceStart.Outcome.OPEN, InstanceStart.Outcome.LOST,
+            InstanceStart.Outcome.STOPPED, InstanceStart.Outcome.FAILED, InstanceStart.Outcome.EXITED,
+            InstanceStart.Outcome.GOOD);
 
     private ApplicationCodec() {
     }
@@ -161,6 +164,20 @@ public final class ApplicationCodec {
 
     public static BuildConstraints buildConstraints(ByteReader in) {
         return new BuildConstraints(map(in, ByteReader::string, ByteReader::string), new TreeSet<>(in.all(4, ByteReader::i32)));
+    }
+
+    public static void write(ByteWriter out, InstanceStart start) {
+        out.i64(start.id()).field(start.build(), ApplicationCodec::write).string(start.node()).i64(start.revision())
+                .i64(start.beganAtMillis()).i64(start.link()).u8(OUTCOMES.indexOf(start.outcome()));
+    }
+
+    public static InstanceStart instanceStart(ByteReader in) {
+        InstanceStart start = new InstanceStart(in.i64(), build(in), in.string(), in.natural(), in.natural(), in.natural(),
+                constant(OUTCOMES, in));
+        if (start.node().length() > ApplicationBuild.TEXT_MAX) {
+            throw new MalformedException("a node with a long name");
+        }
+        return start;
     }
 
     public static void write(ByteWriter out, StaleReader stale) {

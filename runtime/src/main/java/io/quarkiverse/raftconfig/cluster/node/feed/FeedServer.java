@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
 import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedProtocol;
@@ -32,6 +33,7 @@ import io.quarkiverse.raftconfig.cluster.follow.FollowInput;
 import io.quarkiverse.raftconfig.cluster.follow.FollowerIdentity;
 import io.quarkiverse.raftconfig.cluster.follow.FrameFragmenter;
 import io.quarkiverse.raftconfig.cluster.follow.ReturnAddress;
+import io.quarkiverse.raftconfig.cluster.follow.StartTable;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
@@ -63,6 +65,9 @@ final class FeedServer implements ConnectedFollowers {
     private long lastQuestion;
     private Runnable onNewBuilds = () -> {
     };
+    private @Nullable Consumer<List<InstanceStart>> onStarts;
+    /** The version of the starts that {@link #onStarts} has got. */
+    private long passedStarts;
     private volatile boolean stopped;
     // Views of the census, for other threads.
     private volatile FeedFrame.Report below = FeedFrame.Report.NONE;
@@ -83,6 +88,7 @@ final class FeedServer implements ConnectedFollowers {
         this.requests = requests;
         this.tick = new ReschedulableTimer(loop, () -> {
             updateBuilds();
+            passStartsOn();
             serveAll();
         });
     }
@@ -179,6 +185,15 @@ final class FeedServer implements ConnectedFollowers {
         }
     }
 
+    /** Not after the stop, which ends the links of healthy followers too. */
+    private void passStartsOn() {
+        StartTable starts = feedProtocol.census().starts();
+        if (onStarts != null && !stopped && starts.version() != passedStarts) {
+            onStarts.accept(starts.since(passedStarts));
+            passedStarts = starts.version();
+        }
+    }
+
     private void completeWaits() {
         waits.removeIf(it -> it.completeIfOver(loop.nowMillis()));
     }
@@ -227,6 +242,15 @@ final class FeedServer implements ConnectedFollowers {
         loop.execute(() -> {
             onNewBuilds = listener;
             listener.run();
+        });
+    }
+
+    @Override
+    public void onStarts(Consumer<List<InstanceStart>> listener) {
+        loop.execute(() -> {
+            onStarts = listener;
+            passedStarts = 0;
+            passStartsOn();
         });
     }
 
@@ -306,7 +330,7 @@ final class FeedServer implements ConnectedFollowers {
     private void forget(long number) {
         links.remove(number);
         tried.remove(number);
-        feedProtocol.closed(number);
+        feedProtocol.closed(loop.nowMillis(), number);
         waits.forEach(it -> it.closed(number));
         // Another follower can answer what this one was asked.
         asked.keySet().stream().filter(it -> it.link() == number).toList()

@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.ask.model.StaleReader;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedProtocol;
@@ -278,6 +279,16 @@ public final class FollowerNode implements Node {
             buildConstraints = own;
             announce();
         });
+    }
+
+    @Override
+    public CompletionStage<Void> reportStart(InstanceStart start) {
+        return CompletableFuture.runAsync(() -> {
+            if (followerProtocol != null) {
+                followerProtocol.reportStart(start);
+                step(new FollowInput.TimePassed());
+            }
+        }, loop::execute);
     }
 
     /** Reports to the members whether the application needs a restart, and which beans have failed. */
