@@ -24,7 +24,7 @@ final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         Json node = context.store().send(Request.get("status").withoutTimeout()).json();
         Json status = Json.EMPTY.with("node", node).with("members", members(node)).with("running", running(node));
-        context.show(status, () -> StatusReport.of(context.store().name(), status));
+        context.show(status, () -> StatusReport.of(context.store().name(), context.storeName, status));
         return (node.has("leader") || StatusReport.isFollower(node) ? ExitCode.DONE : ExitCode.NOT_REACHABLE).number();
     }
 
@@ -49,7 +49,14 @@ final class StatusCommand implements Callable<Integer> {
             return Json.MISSING;
         }
         Json all = context.store().send(Request.get("applications").withoutTimeout()).json();
-        return all.with("applications", all.list("applications").stream()
-                .filter(it -> context.application == null || it.text("name").equals(context.application)).toList());
+        Json selected = all.with("applications", selected(all.list("applications"), "name"));
+        // A store of an earlier version does not know whether starts fail.
+        return all.has("failedStarts") ? selected.with("failedStarts", selected(all.list("failedStarts"), "application"))
+                : selected;
+    }
+
+    private List<Json> selected(List<Json> entries, String nameField) {
+        return entries.stream().filter(it -> context.application == null || it.text(nameField).equals(context.application))
+                .toList();
     }
 }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.terminal.Table;
 
@@ -13,7 +15,8 @@ public final class StatusReport {
     private StatusReport() {
     }
 
-    public static List<String> of(String store, Json status) {
+    /** @param storeOption the value of {@code --store}, for the commands that it suggests; null if it was not given */
+    public static List<String> of(String store, @Nullable String storeOption, Json status) {
         Json node = status.at("node");
         List<String> lines = new ArrayList<>();
         lines.add("Store " + store + ". " + summary(node));
@@ -29,6 +32,10 @@ public final class StatusReport {
         running.forEach(it -> applications.add(it.text("name"), it.text("instances"), it.text("lowestRevision"),
                 it.text("sharedToken")));
         add(lines, applications.lines(), running);
+        for (Json failed : status.at("running").list("failedStarts")) {
+            lines.add("");
+            lines.addAll(FailedStartsReport.of(failed, storeOption));
+        }
         List<String> problems = problems(status);
         add(lines, problems.stream().map(it -> "! " + it).toList(), problems);
         return lines;
@@ -69,11 +76,13 @@ public final class StatusReport {
         }
         for (Json application : running.list("applications")) {
             String name = application.text("name") + ": ";
+            boolean failsToStart = running.list("failedStarts").stream()
+                    .anyMatch(it -> it.text("application").equals(application.text("name")));
             for (Json build : application.list("builds")) {
                 build.list("failed").forEach(it -> problems.add(name + it.text("place") + " fails: " + it.text("reason")));
                 build.texts("warnings").forEach(it -> problems.add(name + it));
                 List<String> pending = build.at("restartPending").texts("names");
-                if (!pending.isEmpty()) {
+                if (!pending.isEmpty() && !failsToStart) {
                     problems.add(name + "needs a restart for " + String.join(", ", pending));
                 }
             }

@@ -105,6 +105,42 @@ class KubernetesStoreIT {
     }
 
     @Test
+    void aValueThatStopsTheStartIsReportedAndItsRollbackLetsTheUpdateFinish() {
+        // given a service in a namespace of its own
+        Path target = SERVICES.resolve("orders");
+        kubernetes.images("orders", target.resolve("quarkus-app"));
+        shell("kubectl create namespace office");
+        try {
+            asAdmin("token office orders");
+            shell("""
+                    kubectl -n office apply -f '%s/kubernetes/kubernetes.yml'
+                    kubectl -n office rollout status deployment/orders""".formatted(target));
+            assertThat(bankOf("office", "orders")).isIn("old", "new");
+            String[] oldPods = shell("kubectl -n office get pods -o name").strip().split("\\s+");
+
+            // when it is updated with a value that stops its start, then the store says so
+            asAdmin("raft-config set payments.zone Europe/Hamburg --app orders --force");
+            shell("kubectl -n office rollout restart deployment/orders");
+            String status = await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(3))
+                    .until(() -> asAdmin("raft-config status || true"), it -> it.contains("To roll back: "));
+            assertThat(status).contains("of orders ha", "Don't restart", "%orders.payments.zone")
+                    .doesNotContain("orders: needs a restart");
+
+            // and the old pods still serve
+            assertThat(shell("kubectl -n office get pods -o name")).contains(oldPods);
+            assertThat(bankOf("office", "orders")).isIn("old", "new");
+
+            // when the rollback that it offers is made, then the update finishes, and the warning ends
+            asAdmin(status.replaceFirst("(?s).*?To roll back: ([^\n]*).*", "$1") + " --yes");
+            shell("kubectl -n office rollout status deployment/orders");
+            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(3)).until(() -> asAdmin("raft-config status || true"),
+                    it -> it.contains("APPLICATION") && !it.contains("Don't restart"));
+        } finally {
+            shell("kubectl delete namespace office");
+        }
+    }
+
+    @Test
     void theNightlyBackupCanLogIn() {
         shell("kubectl -n config create job backup --from=cronjob/raft-config-backup");
 

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -104,6 +105,40 @@ class ConsoleNightIT {
         alice.sees("without approval: Incident");
         alice.go("Overview");
         alice.sees(IN_ORDER);
+    }
+
+    @Test
+    void sheSeesThatANewInstanceDoesNotStartAndRollsBackItsApplication() {
+        // given a value that stops the start, and one that needs a restart
+        Visitor alice = STORE.visitor("alice").open("");
+        alice.sees(IN_ORDER);
+        STORE.put("bob", "%billing.warehouse.zone", "Europe/Hamburg");
+        STORE.put("maria", "%billing.receipt.thanks", "Come again");
+        STORE.put("bob", "%orders.shop.banner", "Order now");
+
+        // when a new instance fails, then the first page warns, and no longer advises the restart
+        Replica next = STORE.follower("billing", "billing-2");
+        next.start();
+        var patiently = new LocatorAssertions.IsVisibleOptions().setTimeout(Cluster.START_TIMEOUT.toMillis());
+        Locator failure = alice.find(".starts", "1 start of billing has failed since revision");
+        assertThat(failure).isVisible(patiently);
+        assertThat(failure).containsText("billing-2 did not start");
+        assertThat(failure).containsText("%billing.warehouse.zone");
+        assertThat(failure).not().containsText("%orders");
+        assertThat(alice.page().locator(".restart")).hasCount(0);
+
+        // when she takes the rollback, then the other application keeps its change
+        failure.getByText("Roll back billing to revision").click();
+        alice.dialog().getByLabel("Why").fill("It does not start");
+        alice.dialogButton("Go back").click();
+        alice.sees("To test them, start one new instance");
+        Assertions.assertThat(STORE.values()).containsKey("%orders.shop.banner").doesNotContainKey("%billing.warehouse.zone");
+
+        // and a good start ends the warning
+        next.start();
+        next.awaitReady(Cluster.START_TIMEOUT);
+        assertThat(alice.page().getByText(IN_ORDER)).isVisible(patiently);
+        next.stop();
     }
 
     @Test
@@ -210,8 +245,8 @@ class ConsoleNightIT {
             // then the first page shows the failure
             alice.sees("Depot has failed on 1 of 1 instance");
 
-            // and that the instance has crashed
-            late.kill();
+            // and that the instance has gone
+            late.stop();
             alice.sees("No longer connected: late.");
         }
     }
@@ -289,6 +324,8 @@ class ConsoleNightIT {
             // then she is warned, and can go on
             assertThat(alice.dialog()).containsText("With these values, the next start will fail.");
             assertThat(alice.dialogButton("Undo")).isEnabled();
+            // A kill so soon after the start would count as a failure.
+            fees.stop();
         }
     }
 
@@ -314,6 +351,7 @@ class ConsoleNightIT {
             Visitor maria = STORE.visitor("maria").open("");
             maria.button("Approve…").click();
             assertThat(maria.dialog()).containsText("With these values, the next start will fail.");
+            fees.stop();
         }
     }
 

@@ -1372,6 +1372,7 @@ paths:
       description: >-
         Lists each application on the members and their followers, if the caller may read its own properties, such as `%orders.`.
         Followers report a change within about two seconds, and a bean that has recovered by itself within 30. Send the request to a member.
+        `failedStarts` lists the applications whose starts have failed since their last good one.
       responses:
         '200':
           description: The applications.
@@ -2566,7 +2567,7 @@ components:
             name: {type: string, description: 'The property name in that source, including a profile.'}
     RaftConfigApplications:
       type: object
-      required: [revision, applications, unknown, sharedToken, missingMembers]
+      required: [revision, applications, unknown, sharedToken, missingMembers, failedStarts]
       properties:
         revision: {type: integer, format: int64, description: Of this member.}
         applications:
@@ -2591,6 +2592,57 @@ components:
         missingMembers:
           type: array
           description: The members that have not answered, or have an earlier version. They and their followers are not counted.
+          items: {type: string}
+        failedStarts:
+          type: array
+          description: One entry for each application and set of profiles, also if no instance runs. Sorted by application.
+          items: {$ref: '#/components/schemas/RaftConfigFailedStarts'}
+    RaftConfigFailedStarts:
+      type: object
+      required: [application, profiles, starts, changedSinceFailure]
+      properties:
+        application: {type: string}
+        profiles: {type: array, items: {type: string}}
+        starts:
+          type: array
+          description: Those that have failed among its last 32 starts since the good one. The latest first.
+          items: {$ref: '#/components/schemas/RaftConfigFailedStart'}
+        changedSinceFailure: {type: boolean, description: Whether a stored value that it reads has changed since the latest of them.}
+        lastGood: {$ref: '#/components/schemas/RaftConfigGoodStart'}
+    RaftConfigFailedStart:
+      type: object
+      required: [node, build, revision, at, outcome]
+      properties:
+        node: {type: string}
+        build: {type: string, description: The id of its build.}
+        revision: {type: integer, format: int64, description: Of the values with which it began.}
+        at: {type: string, format: date-time, description: 'When it began, by the clock of the instance.'}
+        outcome:
+          type: string
+          enum: [failed, exited, lost]
+          description: It did not start, ended by itself within 30 seconds after its start, or was killed before then.
+    RaftConfigGoodStart:
+      type: object
+      description: The last start after which the application ran for 30 seconds. Missing if none is known.
+      required: [revision, build, changes, complete, rollbackPrefixes]
+      properties:
+        revision: {type: integer, format: int64, description: Of the values with which it began.}
+        build: {type: string, description: The id of its build.}
+        changes:
+          type: array
+          description: Up to 100 properties that the application gets, and that differ from that revision, each with its last change. The latest first.
+          items:
+            type: object
+            required: [name, revision, by, at]
+            properties:
+              name: {type: string}
+              revision: {type: integer, format: int64}
+              by: {type: string}
+              at: {type: string, format: date-time}
+        complete: {type: boolean, description: '`false` if there are more changes, if the caller may not read some, or if the history does not reach that revision.'}
+        rollbackPrefixes:
+          type: array
+          description: The `prefix` of each rollback to that revision that undoes some of these changes, if the caller may write it.
           items: {type: string}
     RaftConfigTokens:
       type: object

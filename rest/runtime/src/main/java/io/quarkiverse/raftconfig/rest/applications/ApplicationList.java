@@ -13,17 +13,19 @@ import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.smallrye.mutiny.Uni;
 
-/** Lists the running applications. */
-public record ApplicationList(Node node) {
+/** Lists the running applications, and those whose starts fail. */
+public record ApplicationList(Node node, NameRules names) {
 
     public Uni<ResponseBuilder> read(ApiCall call) {
         Caller caller = Caller.of(call);
@@ -32,15 +34,25 @@ public record ApplicationList(Node node) {
         return RunningInstances.of(node).map(running -> {
             ObjectNode view = view(running.census(), caller);
             running.missingMembers().forEach(view.putArray("missingMembers")::add);
+            addFailedStarts(view.putArray("failedStarts"), caller);
             return Responses.ok(view);
         });
+    }
+
+    private void addFailedStarts(ArrayNode list, Caller caller) {
+        FailedStartViews views = new FailedStartViews(node.state().visible(), names, caller.rights());
+        MembershipOperations.requireMember(node).applications().starts().failures().stream()
+                .filter(failed -> maySee(caller, failed.latest().build())).map(views::view).forEach(list::add);
+    }
+
+    private static boolean maySee(Caller caller, ApplicationBuild build) {
+        return caller.rights().coverAll(Right.READ, ParsedName.withProfile(build.application(), ""));
     }
 
     private ObjectNode view(FeedFrame.Census census, Caller caller) {
         SortedMap<String, SortedMap<ApplicationBuild, BuildInstances>> byName = new TreeMap<>();
         census.builds().forEach((build, instances) -> {
-            if (!build.equals(ApplicationBuild.UNKNOWN)
-                    && caller.rights().coverAll(Right.READ, ParsedName.withProfile(build.application(), ""))) {
+            if (!build.equals(ApplicationBuild.UNKNOWN) && maySee(caller, build)) {
                 byName.computeIfAbsent(build.application(), name -> new TreeMap<>()).put(build, instances);
             }
         });

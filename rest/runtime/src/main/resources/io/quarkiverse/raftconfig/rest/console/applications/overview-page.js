@@ -6,6 +6,7 @@ import { Part } from '../part.js';
 import { planList } from '../widgets/change-list.js';
 import { visible } from '../widgets/hidden-characters.js';
 import { links, some } from '../widgets/labels.js';
+import { failedStarts } from './failed-starts.js';
 import { newApplication } from './setup-page.js';
 
 /** @typedef {import('../model/applications.js').Application} Application */
@@ -22,6 +23,11 @@ export class OverviewPage extends Part {
         return this.app.plans.refresh();
     }
 
+    get #failedStarts() {
+        const { applications, frame } = this.app;
+        return applications.failedStarts.filter(({ application }) => application === (frame.application ?? application));
+    }
+
     /** What all pages must say, because the values on them are not those in use. */
     banners() {
         const { applications, choice, failures, frame, route, session } = this.app;
@@ -29,7 +35,9 @@ export class OverviewPage extends Part {
         const stale = applications.isCurrent === false ? (session.status?.stale ?? []) : [];
         const nodes = Map.groupBy(applications.startupValues, ([, values]) => values);
         // The users of one application don't begin on this page.
-        const hasFailures = failures.all.length > 0 && (!choice.isShared || frame.application) && route[0] !== 'overview';
+        const isElsewhere = (!choice.isShared || frame.application) && route[0] !== 'overview';
+        const link = (/** @type {string} */ text) =>
+            html`<p class="banner" role="alert"><a href=${address(['overview'])}>${text}</a></p>`;
         return html`${[...nodes].map(
             ([values, entries]) =>
                 html`<p class="banner" role="alert">
@@ -37,9 +45,8 @@ export class OverviewPage extends Part {
                 </p>`,
         )}
         ${stale.length ? html`<p class="banner" role="alert">${t('someFailed')} ${visible(some(stale))}</p>` : nothing}
-        ${hasFailures
-            ? html`<p class="banner" role="alert"><a href=${address(['overview'])}>${t('someFailed')}</a></p>`
-            : nothing}`;
+        ${isElsewhere && failures.all.length ? link(t('someFailed')) : nothing}
+        ${isElsewhere && this.#failedStarts.length ? link(t('starts.banner')) : nothing}`;
     }
 
     /** @returns {string[]} what this page can't vouch for */
@@ -63,10 +70,12 @@ export class OverviewPage extends Part {
      * @param {Application} application
      * @returns {string[]} empty if it is in order
      */
-    #troubles({ builds, lowestRevision }) {
+    #troubles({ name, builds, lowestRevision }) {
+        const failsToStart = this.app.applications.failsToStart(name);
         return [
+            failsToStart ? t('state.failedStarts') : '',
             builds.some((build) => build.failed.length) ? t('state.failed') : '',
-            builds.some((build) => build.restartPending.instances) ? t('state.restart') : '',
+            !failsToStart && builds.some((build) => build.restartPending.instances) ? t('state.restart') : '',
             builds.some((build) => build.startupValues) ? t('state.startupValues') : '',
             builds.some((build) => build.warnings) ? t('state.warnings') : '',
             lowestRevision < this.app.applications.settledRevision ? t('state.behind', { revision: lowestRevision }) : '',
@@ -84,11 +93,15 @@ export class OverviewPage extends Part {
             .filter(({ name }) => isShown(name))
             .map((application) => ({ ...application, troubles: this.#troubles(application) }))
             .sort((a, b) => b.troubles.length - a.troubles.length);
-        const troubled = rows.filter(({ troubles }) => troubles.length).length;
+        const troubled =
+            rows.filter(({ troubles }) => troubles.length).length +
+            stopped.filter((name) => applications.failsToStart(name)).length;
         const gaps = this.#gaps();
         const isFine = !troubled && !gaps.length && session.canWrite && rows.length > 0;
         const fine = frame.application ? 'oneInOrder' : session.may('read', '') ? 'allInOrder' : 'yoursInOrder';
-        const restarts = frame.builds.filter(({ build }) => build.restartPending.instances);
+        const restarts = frame.builds.filter(
+            ({ application, build }) => build.restartPending.instances && !applications.failsToStart(application),
+        );
         /** @type {import('../widgets/change-list.js').PlanEvent[]} */
         const all = [];
         properties.dropped.forEach((plan) => all.push({ ...plan, event: 'DROPPED' }));
@@ -98,6 +111,7 @@ export class OverviewPage extends Part {
             <h2 class=${isFine ? 'good' : ''}>
                 ${t(troubled ? 'needAttention' : isFine ? fine : 'notAllKnown', { n: troubled, application: frame.name })}
             </h2>
+            ${this.#failedStarts.map((failed) => failedStarts(this.app, failed))}
             ${gaps.map((text) => html`<p class="conflict">${text}</p>`)} ${failures.render(failures.all)}
             ${frame.builds.flatMap(({ application, build }) =>
                 (build.warnings ?? []).map(

@@ -23,6 +23,19 @@ import { profiled, profileOf } from './names.js';
  * @property {string} reason
  * @property {number} instances
  * @property {string[]} [names] that it rejects, without profiles; missing for an earlier version
+ *
+ * @typedef {object} FailedStarts of an application, since its last good start
+ * @property {string} application
+ * @property {{ node: string, build: string, revision: number, at: string, outcome: string }[]} starts the latest first
+ * @property {boolean} changedSinceFailure
+ * @property {GoodStart} [lastGood]
+ *
+ * @typedef {object} GoodStart
+ * @property {number} revision
+ * @property {string} build
+ * @property {{ name: string, by: string, at: string }[]} changes since then
+ * @property {boolean} complete whether these are all changes
+ * @property {string[]} rollbackPrefixes
  */
 
 /** Profiles that can't be the name of an application. */
@@ -34,6 +47,8 @@ const REPORT_MILLIS = 3_000;
 export class Applications extends Part {
     /** @type {Application[]} those that the user may see */
     all = [];
+    /** @type {FailedStarts[]} also of applications without an instance */
+    failedStarts = [];
     /** @type {string[]} the members that have not answered. Their instances are missing */
     missingMembers = [];
     /** How many instances have not reported their application. */
@@ -72,6 +87,7 @@ export class Applications extends Part {
         if (list) {
             const seen = [...this.gone, ...this.all.map(({ name }) => name)];
             this.all = list.applications;
+            this.failedStarts = list.failedStarts ?? [];
             this.gone = seen.filter((name) => !this.find(name) && session.may('read', `%${name}.`));
             this.missingMembers = list.missingMembers;
             this.unknown = list.unknown;
@@ -79,6 +95,7 @@ export class Applications extends Part {
             this.#revision = list.revision;
             this.#readAt = now();
             this.hasOthers ||= this.all.some(({ name }) => name !== status.application?.name);
+            this.hasOthers ||= this.failedStarts.some(({ application }) => application !== status.application?.name);
         }
         this.app.choice.refresh();
         this.app.update();
@@ -87,6 +104,11 @@ export class Applications extends Part {
     /** @param {string | undefined} name */
     find(name) {
         return this.all.find((application) => application.name === name);
+    }
+
+    /** @param {string} name of an application */
+    failsToStart(name) {
+        return this.failedStarts.some(({ application }) => application === name);
     }
 
     /**
@@ -135,7 +157,10 @@ export class Applications extends Part {
 
     /** All that the user can choose. */
     get names() {
-        return [...new Set([...this.all.map(({ name }) => name), ...this.ofUser, ...this.absent, ...this.gone])].sort();
+        const failing = this.failedStarts.map(({ application }) => application);
+        return [
+            ...new Set([...this.all.map(({ name }) => name), ...failing, ...this.ofUser, ...this.absent, ...this.gone]),
+        ].sort();
     }
 
     /** The profiles that have stored values, but no running instance. They may be applications that are down. */

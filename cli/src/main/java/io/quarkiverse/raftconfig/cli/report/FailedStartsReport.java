@@ -1,0 +1,76 @@
+package io.quarkiverse.raftconfig.cli.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+
+/** Shows the failed starts of one application, what has changed since its last good start, and how to roll that back. */
+final class FailedStartsReport {
+    private static final int CHANGES_MAX = 10;
+
+    private FailedStartsReport() {
+    }
+
+    /** @param store the value of {@code --store}; null if it was not given */
+    static List<String> of(Json failed, @Nullable String store) {
+        List<Json> starts = failed.list("starts");
+        String application = failed.text("application");
+        Json good = failed.at("lastGood");
+        List<String> details = new ArrayList<>();
+        details.add(latest(starts.get(0), good));
+        if (failed.isTrue("changedSinceFailure")) {
+            details.add("Its stored values have changed since then. To test them, start one new instance.");
+        }
+        if (good.isMissing()) {
+            details.add("No good start is known. Look for the cause in the log of that instance, and in the history.");
+        } else {
+            details.addAll(changes(good));
+            good.texts("rollbackPrefixes").stream().limit(CHANGES_MAX).forEach(prefix -> details
+                    .add("To roll back: raft-config rollback " + good.text("revision") + options(application, prefix, store)));
+        }
+        String summary = "! " + (starts.size() == 1 ? "1 start of " + application + " has"
+                : starts.size() + " starts of " + application + " have") + " failed"
+                + (good.isMissing() ? "" : " since revision " + good.text("revision")) + ". Don't restart its other instances.";
+        return Stream.concat(Stream.of(summary), details.stream().map(it -> "  " + it)).toList();
+    }
+
+    private static String latest(Json start, Json good) {
+        String outcome = switch (start.text("outcome")) {
+            case "exited" -> "ended by itself soon after its start";
+            case "lost" -> "was killed during its start or soon after it";
+            default -> "did not start";
+        };
+        boolean isOtherBuild = !good.isMissing() && !good.text("build").equals(start.text("build"));
+        return "The last one: " + start.text("node") + " " + outcome + ", with revision " + start.text("revision") + "."
+                + (isOtherBuild ? " Its build " + start.text("build") + " is not the one that last started well." : "");
+    }
+
+    private static List<String> changes(Json good) {
+        List<Json> changes = good.list("changes");
+        String revision = "revision " + good.text("revision");
+        if (changes.isEmpty() && good.isTrue("complete")) {
+            return List.of("No stored value that it reads differs from " + revision + ".");
+        }
+        List<String> lines = new ArrayList<>();
+        changes.stream().limit(CHANGES_MAX).forEach(it -> lines.add("Changed: " + it.text("name") + " (revision "
+                + it.text("revision") + (it.text("by").isEmpty() ? "" : " by " + it.text("by")) + ")"));
+        if (changes.size() > CHANGES_MAX || !good.isTrue("complete")) {
+            lines.add("Not all changes since " + revision + " can be shown here. See the history.");
+        }
+        return lines;
+    }
+
+    private static String options(String application, String prefix, @Nullable String store) {
+        return (prefix.equals("%" + application + ".") ? " --app " + quoted(application) : " --prefix " + quoted(prefix))
+                + (store == null ? "" : " --store " + quoted(store));
+    }
+
+    /** People paste these commands into a shell, and others have chosen the names. */
+    private static String quoted(String argument) {
+        return argument.matches("[\\w%.,:/-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
+    }
+}

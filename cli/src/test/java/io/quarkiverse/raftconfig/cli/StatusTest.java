@@ -1,0 +1,47 @@
+package io.quarkiverse.raftconfig.cli;
+
+import static io.quarkiverse.raftconfig.cli.FakeStore.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** What {@code status} says about failed starts. */
+class StatusTest {
+    private static final String START = "{'node':'orders-2','build':'a','revision':20,'outcome':'failed'}";
+
+    @AutoClose
+    private final FakeStore store = new FakeStore();
+    private final User user = new User(store.url());
+
+    @Test
+    void itOffersTheRollbackInPlaceOfARestart() {
+        String printed = status("""
+                ,'lastGood':{'revision':19,'build':'a','complete':true,'rollbackPrefixes':['%orders.','a$(b)'],
+                'changes':[{'name':'%orders.db','revision':20,'by':'ann'}]}""");
+
+        assertThat(printed).contains("""
+                ! 2 starts of orders have failed since revision 19. Don't restart its other instances.
+                  The last one: orders-2 did not start, with revision 20.
+                  Changed: %orders.db (revision 20 by ann)
+                  To roll back: raft-config rollback 19 --app orders
+                  To roll back: raft-config rollback 19 --prefix 'a$(b)'
+                """).doesNotContain("needs a restart");
+    }
+
+    @Test
+    void itSaysThatNothingHasChangedOnlyIfThatIsKnown() {
+        assertThat(status(",'lastGood':{'revision':19,'build':'b','complete':true,'changes':[]}"))
+                .contains("No stored value that it reads differs from revision 19.", "is not the one that last started well");
+        assertThat(status(",'lastGood':{'revision':19,'build':'a','complete':false,'changes':[]}"))
+                .contains("Not all changes since revision 19").doesNotContain("No stored value");
+        assertThat(status("")).contains("No good start is known").doesNotContain("No stored value");
+    }
+
+    private String status(String lastGood) {
+        store.answer(json("{'nodeId':'a','role':'LEADER','leader':'a'}"),
+                json("{'applications':[{'name':'orders','builds':[{'restartPending':{'names':['db']}}]}],"
+                        + "'failedStarts':[{'application':'orders','starts':[" + START + "," + START + "]" + lastGood + "}]}"));
+        return user.run("status").success();
+    }
+}
