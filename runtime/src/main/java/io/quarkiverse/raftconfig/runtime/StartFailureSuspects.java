@@ -1,14 +1,12 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
@@ -19,7 +17,7 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
  * @param valuesBefore the value of {@code startup.values} that starts the application without these changes
  * @param changes a sentence about each property, who has changed it, and when
  */
-public record StartFailureSuspects(String valuesBefore, String changes) {
+record StartFailureSuspects(String valuesBefore, String changes) {
     private static final String NONE = "none";
     /** So that the message stays short. */
     private static final int SHOWN_MAX = 3;
@@ -31,40 +29,15 @@ public record StartFailureSuspects(String valuesBefore, String changes) {
      */
     static StartFailureSuspects of(ClientVisibleState read, Predicate<String> isRead, @Nullable Long lastGood) {
         if (lastGood == null || lastGood > read.revision() || !read.reaches(lastGood)) {
-            Map<String, Revision> last = changed(read, isRead, 0);
+            Map<String, Revision> last = read.lastChangesAfter(0, isRead);
             return new StartFailureSuspects(NONE, last.isEmpty() ? "But the history has no change of a property that it reads."
                     : "The last changes were: " + shown(last) + ".");
         }
-        Map<String, Revision> changed = differingFrom(lastGood, read, isRead);
+        Map<String, Revision> changed = read.differingFrom(lastGood, isRead);
         String since = " since the application last started on this node, at revision " + lastGood;
         return changed.isEmpty() ? new StartFailureSuspects(NONE, "But no replicated property has changed" + since + ".")
                 : new StartFailureSuspects(lastGood == 0 ? NONE : lastGood.toString(),
                         "Changed" + since + ": " + shown(changed) + ".");
-    }
-
-    /**
-     * The properties that differ from {@code revision}, each with its last change; the newest first. If the history does not
-     * reach that revision, those that it shows as changed.
-     */
-    public static Map<String, Revision> differingFrom(long revision, ClientVisibleState state, Predicate<String> isRead) {
-        Map<String, Revision> changed = changed(state, isRead, revision);
-        if (!changed.isEmpty() && state.reaches(revision)) {
-            changed.keySet().retainAll(
-                    state.diff(revision, state.revision(), "").stream().map(PropertyChange::name).collect(Collectors.toSet()));
-        }
-        return changed;
-    }
-
-    /** The last revision that changed each property after {@code since}; the newest first. */
-    private static Map<String, Revision> changed(ClientVisibleState read, Predicate<String> isRead, long since) {
-        Map<String, Revision> changed = new LinkedHashMap<>();
-        for (Revision revision : read.newestFirst().toList()) {
-            if (revision.revision() > since && revision.revision() <= read.revision()) {
-                revision.changes().stream().map(PropertyChange::name).filter(isRead)
-                        .forEach(it -> changed.putIfAbsent(it, revision));
-            }
-        }
-        return changed;
     }
 
     private static String shown(Map<String, Revision> changed) {

@@ -2,7 +2,9 @@ package io.quarkiverse.raftconfig.properties.state;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -139,6 +141,24 @@ public sealed class ClientVisibleState permits DecryptedState {
         Set<String> names = new HashSet<>(stored.history().changedAfter(revision));
         names.removeIf(InternalNames::contain);
         return names;
+    }
+
+    /** The last change of each property that the history shows as changed after {@code revision}; the newest first. */
+    public Map<String, Revision> lastChangesAfter(long revision, Predicate<String> among) {
+        Map<String, Revision> changes = new LinkedHashMap<>();
+        newestFirst().filter(it -> it.revision() > revision && it.revision() <= revision()).forEach(it -> it.changes().stream()
+                .map(PropertyChange::name).filter(among).forEach(name -> changes.putIfAbsent(name, it)));
+        return changes;
+    }
+
+    /** As {@link #lastChangesAfter}, without the properties that are known to be as they were at {@code revision}. */
+    public Map<String, Revision> differingFrom(long revision, Predicate<String> among) {
+        Map<String, Revision> changes = lastChangesAfter(revision, among);
+        if (!changes.isEmpty() && reaches(revision)) {
+            changes.keySet()
+                    .retainAll(diff(revision, revision(), "").stream().map(PropertyChange::name).collect(Collectors.toSet()));
+        }
+        return changes;
     }
 
     /** As {@link PublishedState#diff}. */

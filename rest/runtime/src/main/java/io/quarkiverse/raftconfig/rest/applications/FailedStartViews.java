@@ -17,7 +17,6 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.Json;
-import io.quarkiverse.raftconfig.runtime.StartFailureSuspects;
 
 /** Shows one caller the failed starts of an application, with the names of the properties that may have caused them. */
 record FailedStartViews(ClientVisibleState state, NameRules names, Rights rights) {
@@ -42,8 +41,7 @@ record FailedStartViews(ClientVisibleState state, NameRules names, Rights rights
     }
 
     private Map<String, Revision> differingFrom(long revision, ApplicationBuild build) {
-        return StartFailureSuspects.differingFrom(revision, state,
-                name -> build.mayRead(ParsedName.of(name).profile()) && !names.isProtected(name));
+        return state.differingFrom(revision, name -> build.mayRead(ParsedName.of(name).profile()) && !names.isProtected(name));
     }
 
     private void addChanges(ObjectNode view, InstanceStart good) {
