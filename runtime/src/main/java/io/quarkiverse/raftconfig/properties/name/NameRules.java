@@ -377,7 +377,8 @@ public final class NameRules {
      * version, or another build of the application.
      */
     public List<Predicate<String>> secretRules() {
-        return secretNames == SECRET ? List.of(this::isSecret, this::isSecretByName, SECRET, anyOf(FORMER_SECRETS))
+        return secretNames == SECRET
+                ? List.of(this::isSecret, this::isSecretByName, SECRET, SecretNames::haveSecretWord, anyOf(FORMER_SECRETS))
                 : List.of(this::isSecret, this::isSecretByName, secretNames);
     }
 

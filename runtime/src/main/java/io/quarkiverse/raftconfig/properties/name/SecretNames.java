@@ -8,12 +8,13 @@ import java.util.stream.Stream;
 
 /**
  * Recognizes the names of secrets by their words, whatever separates them: {@code api-key}, {@code api_key}, {@code apiKey} and
- * {@code OPENAI_API_KEY} are the same. What only describes a secret, such as its length, is not one.
+ * {@code OPENAI_API_KEY} are the same. What only describes a secret, such as its length, is not one. Nor is a setting of Quarkus
+ * that only has such a word in the name of its group, its client or its cache.
  * <p>
  * An import asks for thousands of names. So this reads a name once, and needs no regular expressions, which try each of their
  * alternatives at each character.
  */
-final class SecretNames {
+public final class SecretNames {
     /** Each secret has one of these. Most names have none, and need no closer look. */
     private static final List<String> HINTS = List.of("pass", "pwd", "secret", "token", "credential", "private", "key", "jaas");
     /** Inside of a word too, such as {@code dbpassword}. */
@@ -37,10 +38,91 @@ final class SecretNames {
     private static final Set<String> ATTRIBUTES = Set.of("algorithm", "audience", "endpoint", "format", "host", "hostname",
             "issuer", "mode", "name", "port", "provider", "realm", "scope", "scopes", "type", "uri", "url", "version");
 
+    /** The last words of secrets that have none of the usual words. Elsewhere in a name they mean something else. */
+    private static final Set<String> LAST_WORDS = Set.of("psk", "pepper", "salt", "bearer", "authorization", "dsn", "mnemonic");
+    /** The same, for the words before a last {@code key}. */
+    private static final Set<String> LAST_KEYS = Set.of("aes", "app", "auth", "client", "consumer", "crypto", "decryption",
+            "deploy", "hmac", "jwt", "keystore", "sign", "signature", "ssh", "subscription", "webhook");
+    /** The same, for several words. */
+    private static final List<String> ENDINGS = List.of(" auth user info", " auth userinfo", " basic auth", " psk value");
+    /** These say where credentials come from. */
+    private static final List<String> PROVIDERS = List.of(" credentials provider", " credentials provider name",
+            " credentials provider class", " credentials source");
+
+    /** The first words of the switches of Quarkus, as in {@code verify-access-token}. */
+    private static final Set<String> VERBS = Set.of("allow", "cache", "decrypt", "include", "require", "split", "use",
+            "validate", "verify");
+    /** The last words that say nothing by themselves, as in {@code credentials.jwt.key}. */
+    private static final Set<String> VALUES = Set.of("value", "key", "keys", "id");
+    /** The segments of Quarkus after which users choose the name. */
+    private static final List<String> MAPS = List.of("claims", "config", "configuration", "env", "headers", "keys", "params",
+            "passwords", "placeholders", "properties", "secrets", "tokens", "users", "vars");
+
+    /** The name of a cookie follows, and its {@code value} is an enum. */
+    private static final String SAME_SITE = "quarkus.http.same-site-cookie.";
+
     private SecretNames() {
     }
 
     static boolean include(String name) {
+        String plain = ParsedName.of(name).unquoted();
+        if (!haveSecretWord(name)) {
+            return endsLikeSecret(words(withoutIndex(plain)));
+        }
+        return !endsWithOne(PROVIDERS, words(plain)) && !isPlainSetting(name);
+    }
+
+    /** Whether the last word of {@code name} is that of a switch, a number or a duration. */
+    public static boolean describesSecret(String name) {
+        List<String> words = words(name);
+        return !words.isEmpty() && DESCRIPTIONS.contains(words.get(words.size() - 1));
+    }
+
+    private static boolean endsLikeSecret(List<String> words) {
+        int last = words.size() - 1;
+        return last >= 0 && (LAST_WORDS.contains(words.get(last)) || endsWithOne(ENDINGS, words)
+                || (last > 0 && words.get(last).equals("key") && LAST_KEYS.contains(words.get(last - 1))));
+    }
+
+    private static boolean endsWithOne(List<String> endings, List<String> words) {
+        String end = " " + String.join(" ", words.subList(Math.max(0, words.size() - 3), words.size()));
+        return endings.stream().anyMatch(end::endsWith);
+    }
+
+    private static String withoutIndex(String name) {
+        int bracket = name.lastIndexOf('[');
+        return bracket > 0 && name.endsWith("]") && Character.isDigit(name.charAt(bracket + 1)) ? name.substring(0, bracket)
+                : name;
+    }
+
+    /**
+     * In a setting of Quarkus, the last segment says what the value is. Those before it name a group, a client or a cache. The
+     * members don't have the types of other applications, so the name must be enough.
+     */
+    private static boolean isPlainSetting(String name) {
+        String plain = withoutIndex(ParsedName.of(name).unquoted());
+        if (!plain.startsWith("quarkus.")) {
+            return false;
+        }
+        int dot = plain.lastIndexOf('.');
+        String setting = plain.substring(dot + 1);
+        List<String> group = words(plain.substring(0, dot));
+        List<String> words = words(setting);
+        if ((StorableSettings.haveFormOf(name) && !plain.contains(".headers.")) || plain.startsWith(SAME_SITE)) {
+            return true;
+        } else if (words.isEmpty() || !setting.equals(String.join("-", words)) || MAPS.contains(group.get(group.size() - 1))) {
+            return false;
+        } else if (VERBS.contains(words.get(0)) || words.contains("allow")) {
+            return true;
+        }
+        // A token or credentials may only be what the setting is about, as in token-cache-time-to-live.
+        String last = words.get(words.size() - 1);
+        String others = setting.replace("token", "").replace("credential", "");
+        return !VALUES.contains(last) && !isSecret("", last) && !endsLikeSecret(words) && !haveSecretWord(others);
+    }
+
+    /** By the words in all segments. Earlier versions have no other rule. */
+    static boolean haveSecretWord(String name) {
         String plain = ParsedName.of(name).unquoted();
         if (!hasOne(HINTS, plain.toLowerCase(Locale.ROOT))) {
             return false;

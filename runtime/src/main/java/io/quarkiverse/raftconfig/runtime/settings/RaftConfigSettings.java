@@ -365,7 +365,8 @@ public interface RaftConfigSettings {
          * Names of secrets, as globs like those of `names.protected`. The HTTP API accepts their values and never returns them.
          * By default, the words of a name decide, whatever separates them: `api-key`, `api_key`, `apiKey` and `OPENAI_API_KEY`
          * are secret, `token-bucket.capacity` and `password.min-length` are not. Properties that the application declares as a
-         * number, duration or boolean are not secret either. Headers of REST clients with credentials are always secret.
+         * number, duration or boolean are not secret either. In a setting of Quarkus, the last segment decides. Headers of REST
+         * clients with credentials are always secret.
          *
          * A glob with `!` in front is an exception, such as `!flags.*`. If all have it, the default applies to other names.
          */

@@ -169,6 +169,32 @@ class NameRulesTest {
         assertThat(NameRules.DEFAULTS.isSecret(name)).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = { "kafka.basic.auth.user.info", "schema.registry.basic.auth.user.info", "sources.psk", "VPN_PSK",
+            "sources.psk[1]", "kafka.ssl.keystore.key", "hash.pepper", "webhook.hmacKey", "proxy.basic-auth", "sentry.dsn",
+            "quarkus.oidc.credentials.jwt.key", "quarkus.oidc.credentials.client-secret.value",
+            "quarkus.rest-csrf.token-signature-key", "quarkus.flyway.placeholders.token-of-bank",
+            "quarkus.rest-client.bank.headers.x-token-v2", "quarkus.oidc-client.refresh-token", "quarkus.acme.password-hash",
+            "quarkus.acme.secrets.stripe", "quarkus.s3.aws.credentials.static-provider.access-key-id" })
+    void secretsAreFoundByTheEndOfTheirNames(String name) {
+        assertThat(NameRules.DEFAULTS.isSecret(name)).isTrue();
+    }
+
+    /** Members don't know the types that other applications declare. */
+    @ParameterizedTest
+    @ValueSource(strings = { "%orders.quarkus.cache.caffeine.oauth2-client-credentials.expire-after-write",
+            "quarkus.cache.caffeine.tokens.expire-after-access", "quarkus.fault-tolerance.\"a.Tokens/get\".timeout.value",
+            "quarkus.datasource.credentials-provider", "quarkus.datasource.credentials-provider-name",
+            "quarkus.http.cors.access-control-allow-credentials", "quarkus.oidc.credentials.client-secret.method",
+            "quarkus.oidc.token.age", "quarkus.oidc.token.verify-access-token-with-user-info",
+            "quarkus.oidc.token-state-manager.split-tokens", "quarkus.oidc.logout.backchannel.token-cache-time-to-live",
+            "quarkus.oidc-client.client-credentials.early-tokens-acquisition", "quarkus.s3.aws.credentials.type",
+            "quarkus.oidc.user-info-path", "kafka.basic.auth.credentials.source", "mail.credentials-provider", "psk.enabled",
+            "shop.salt.price", "quarkus.http.same-site-cookie.token.value" })
+    void settingsNextToSecretsAreNot(String name) {
+        assertThat(NameRules.DEFAULTS.isSecret(name)).isFalse();
+    }
+
     /** A time that grows with the square of the length would be hours. */
     @ParameterizedTest
     @ValueSource(strings = { "a", "a-", "aB", "api", "api-", "token", "tokenize", "max-input-", "%a.", "%{a}.", "[0]", "\"" })

@@ -118,7 +118,7 @@ class DeclaredSettingsTest {
             assertThat(List.of("Authorization", "\"cookie\"", "Proxy-Authorization", "X-API-Key", "Ocp-Apim-Subscription-Key"))
                     .allMatch(header -> rules.isSecret("quarkus.rest-client.headers." + header)
                             && rules.isSecret("%orders.quarkus.rest-client.\"a.B\".headers." + header));
-            assertThat(List.of("quarkus.rest-client.auth.headers.Accept", "shop.headers.Authorization"))
+            assertThat(List.of("quarkus.rest-client.auth.headers.Accept", "shop.headers.Cookie"))
                     .noneMatch(rules::isSecret);
         }
     }
