@@ -11,6 +11,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbAvailability;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.SecretTypeCheck;
 import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
@@ -75,8 +76,10 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
                 isTrue(context, Config.PROPERTY_EXPRESSIONS_ENABLED, true));
         node.startReporter().begin(build(context, settings, schema), sourcePhase.attempt().first().revision());
         // Before any extension connects with a wrong password.
-        new UnreadableSecrets(sourcePhase, settings.profiles(context.getProfiles()), context::getValue, context::iterateNames)
-                .requireNoneOnFollower();
+        UnreadableSecrets secrets = new UnreadableSecrets(sourcePhase, settings.profiles(context.getProfiles()),
+                context::getValue, context::iterateNames);
+        secrets.requireNoneOnFollower();
+        secrets.requireDeclaredTypes(new SecretTypeCheck(schema, builder, Thread.currentThread().getContextClassLoader()));
         node.enter(sourcePhase);
         RaftConfigSource source = sourcePhase.source();
         security.guardsAgainst(source);

@@ -23,7 +23,9 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
+import io.quarkiverse.raftconfig.runtime.schema.SecretTypeCheck;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
@@ -75,6 +77,22 @@ final class UnreadableSecrets implements LiveComponent {
             throw new ConfigurationException("The application does not start, because it would use other values in place of "
                     + "these stored secrets: " + PropertyName.shortened(reasons.keySet(), name -> name) + ". The first one "
                     + reasons.get(reasons.firstKey()) + ".", Set.of(RaftConfigSettings.key("secrets.key")));
+        }
+    }
+
+    /** @throws ConfigurationException without the value, if the start would fail because a secret has the wrong type */
+    void requireDeclaredTypes(SecretTypeCheck types) {
+        StateWithTrial state = phase.values().state().get();
+        for (Property property : state.properties().values()) {
+            String name = property.name();
+            Property stored = phase.node().state().find(name);
+            boolean isSecret = stored != null && phase.embedded().encryption().isSecret(stored);
+            PropertyDeclaration place = isSecret && wouldBeRead(name, state) ? types.rejecting(name, property.value()) : null;
+            if (place != null) {
+                throw new ConfigurationException("The stored secret " + PropertyName.printable(name) + " of revision "
+                        + property.revision() + " is not a valid " + place.type() + ", which " + place.declaredBy()
+                        + " needs. Write a valid value.", Set.of(ParsedName.of(name).withoutProfile()));
+            }
         }
     }
 

@@ -2,7 +2,9 @@ package io.quarkiverse.raftconfig.writes;
 
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -20,6 +22,8 @@ import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -36,7 +40,7 @@ final class CheckRequests {
     private CheckRequests() {
     }
 
-    /** @param isSecret true for the names whose values the other applications must not get */
+    /** @param isSecret true for the names whose values only the applications that may read secrets get */
     static CheckRequest of(Write write, WriteContext context, Predicate<String> isSecret) {
         return of(topic(write, context), ApprovalWrite.proposalOf(write), write, context, isSecret);
     }
@@ -60,7 +64,33 @@ final class CheckRequests {
         return new CheckRequest(topic, context.stored().revision(), sent(changes, hidden, isSecret),
                 sent(otherwise, hidden, isSecret),
                 hidden,
-                write.schedule().until() != null, proposal);
+                write.schedule().until() != null, proposal, secretValues(write, context, hidden));
+    }
+
+    /**
+     * As they would be stored, so that exactly those applications can check a secret that could read it afterwards. A name with
+     * two values, one in each branch, keeps its placeholder.
+     */
+    private static SortedMap<String, String> secretValues(Write write, WriteContext context, Set<String> hidden) {
+        SortedMap<String, String> values = new TreeMap<>();
+        if (hidden.isEmpty()) {
+            return values;
+        }
+        SecretEncryption encryption = context.encryption();
+        EncryptionKey key = encryption.choose(context.stored()).key();
+        boolean storesClearText = encryption.keyIds().isEmpty() && !encryption.lacksEveryKey(context.stored());
+        if (key == null && !storesClearText) {
+            return values;
+        }
+        write.changes().filter(it -> hidden.contains(it.name()))
+                .collect(Collectors.groupingBy(Change::name, Collectors.flatMapping(it -> Stream.ofNullable(it.value()),
+                        Collectors.toCollection(TreeSet::new))))
+                .forEach((name, written) -> {
+                    if (written.size() == 1) {
+                        values.put(name, key == null ? written.first() : key.encrypt(name, written.first(), null));
+                    }
+                });
+        return values;
     }
 
     /**

@@ -131,7 +131,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
         }
         Predicate<String> secrets = context.secretsIn(write);
         Predicate<Change> isSecret = it -> secrets.test(it.name());
-        // An application gets placeholders for secrets, so it may have to leave out some checks.
+        // An application gets a placeholder for a secret that it can't read, so it may have to leave out some checks.
         boolean hasSecrets = write.concerned().anyMatch(isSecret);
         SortedSet<String> missing = write.concerned().filter(isSecret.negate()).map(Change::name)
                 .flatMap(name -> (hasSecrets ? checkResults.silentAbout(name) : checkResults.incompleteFor(name)).stream())

@@ -54,7 +54,8 @@ final class WriteCheckRound {
     record Part(CheckRequest checkRequest, Bytes values) {
         /** An estimate. The values are sent twice, because an earlier version may pass the request on. */
         long bytes() {
-            return 2L * values.length() + checkRequest.names().mapToLong(String::length).sum();
+            return 2L * values.length() + checkRequest.names().mapToLong(String::length).sum()
+                    + checkRequest.secretValues().values().stream().mapToLong(String::length).sum();
         }
     }
 

@@ -11,8 +11,10 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
@@ -94,6 +96,16 @@ final class ApplicationFilter {
         List<Change> changes = all.changes().stream().filter(it -> scope.covers(it.name()))
                 .map(it -> projection.forHolders(it, revision + 1)).toList();
         return Bytes.wrap(CommandCodec.encode(new Transaction("", null, null, changes)));
+    }
+
+    /** The same request, with only the secrets that the holder may read, and encrypted for it. */
+    FeedRequest.Check down(FeedRequest.Check request) {
+        CheckRequest asked = request.checkRequest();
+        return asked == null ? request
+                : new FeedRequest.Check(request.build(), request.values(), asked.replacingSecretValues(
+                        (name, value) -> !scope.covers(name) || scope.excludesSecret(name) ? null
+                                : projection.forHolders(new Change(name, value, Expectation.none()), asked.revision() + 1)
+                                        .value()));
     }
 
     Result up(FeedFrame frame) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationCodec;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.ask.model.ReasonCodec;
@@ -69,9 +70,11 @@ public final class FeedFrameCodec {
                 out.field(it.build(), ApplicationCodec::write).bytes(it.values());
                 if (it.checkRequest() != null) {
                     ApplicationCodec.write(out, it.checkRequest());
+                    if (hasSecretValues(it)) {
+                        ApplicationCodec.writeSecretValues(out, it.checkRequest());
+                    }
                 }
-            }, (in, version) -> new FeedRequest.Check(ApplicationCodec.build(in), in.bytes(),
-                    version < EXTENDED ? null : ApplicationCodec.checkRequest(in)));
+            }, (in, version) -> new FeedRequest.Check(ApplicationCodec.build(in), in.bytes(), checkRequest(in, version)));
 
     private static final Variants<FeedResponse, Integer> REPLIES = new Variants<FeedResponse, Integer>()
             .add(1, FeedResponse.Written.class,
@@ -185,8 +188,21 @@ public final class FeedFrameCodec {
             return ApplicationCodec.version(census.builds());
         } else if (frame instanceof FeedFrame.Builds announced && !announced.buildConstraints().isEmpty()) {
             return EXTENDED_AGAIN;
+        } else if (frame instanceof FeedFrame.Ask ask && hasSecretValues(ask.request())) {
+            return EXTENDED_AGAIN;
         }
         return isExtended(frame) ? EXTENDED : 1;
+    }
+
+    private static boolean hasSecretValues(FeedRequest request) {
+        return request instanceof FeedRequest.Check check && check.checkRequest() != null
+                && !check.checkRequest().secretValues().isEmpty();
+    }
+
+    private static @Nullable CheckRequest checkRequest(ByteReader in, int version) {
+        CheckRequest checkRequest = version < EXTENDED ? null : ApplicationCodec.checkRequest(in);
+        return checkRequest == null || version < EXTENDED_AGAIN ? checkRequest
+                : ApplicationCodec.withSecretValues(in, checkRequest);
     }
 
     private static boolean isExtended(FeedFrame frame) {

@@ -285,7 +285,7 @@ public final class FeedProtocol {
         if (latest == null) {
             return ReturnAddress.OWN;
         }
-        latest.send(new FeedFrame.Ask(id, timeoutMillis, request));
+        latest.send(new FeedFrame.Ask(id, timeoutMillis, latest.filter == null ? request : latest.filter.down(request)));
         return latest.link;
     }
 

@@ -104,6 +104,11 @@ public final class SecretEncryption {
         return decrypter.read(stored);
     }
 
+    /** The clear text of a value that is not stored yet; null if this node can't decrypt it. Logs nothing. */
+    public @Nullable String clear(String name, String value) {
+        return EncryptedValue.isEncrypted(value) ? keyring.decrypt(name, value) : value;
+    }
+
     /** Whether this node has the key of {@code stored}, and yet can't decrypt it. */
     public boolean isDamaged(Property stored) {
         EncryptedValue value = EncryptedValue.parse(stored.value());

@@ -80,7 +80,7 @@ public record CheckRequestEvaluator(CheckRequest checkRequest, LocalValueChecks 
     /** Whether the placeholder of a secret may be the cause. The real value may be fine. */
     boolean isOfPlaceholder(CodedViolation problem) {
         return Stream.concat(checkRequest.changes().stream(), checkRequest.otherwise().stream())
-                .filter(it -> it.value() != null && isActive(it.name()) && checkRequest.secrets().contains(it.name()))
+                .filter(it -> it.value() != null && isActive(it.name()) && checkRequest.hasPlaceholder(it.name()))
                 .filter(it -> !(CheckRequest.NO_FLAG.equals(it.value()) && usageReporter.schema().isFlag(it.name())))
                 .map(Change::name)
                 .anyMatch(name -> name.equals(problem.name()) || ParsedName.of(name).withoutProfile().equals(problem.name()));

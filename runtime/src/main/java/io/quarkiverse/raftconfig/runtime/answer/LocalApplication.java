@@ -104,8 +104,8 @@ public final class LocalApplication implements QueryableApplication {
         CompletableFuture<FeedResponse.Checked> whole = node
                 .awaitRevision(checkRequest.revision(), Math.max(1, timeoutMillis / 4))
                 .handle((state, failure) -> failure == null)
-                .thenComposeAsync(isRecent -> check(evaluatorOf.apply(checkRequest), isRecent, soFar::set, timeoutMillis),
-                        workers)
+                .thenComposeAsync(isRecent -> check(evaluatorOf.apply(checkRequest.withReadableSecrets(encryption::clear)),
+                        isRecent, soFar::set, timeoutMillis), workers)
                 .toCompletableFuture();
         CompletableFuture<FeedResponse.Checked> inTime = whole.copy();
         timer.accept(Duration.ofMillis(timeoutMillis - timeoutMillis / 5), () -> {

@@ -67,6 +67,15 @@ public final class ApplicationCodec {
                         in.natural());
     }
 
+    /** Appended to a request, in version 3 of its frame. */
+    public static void writeSecretValues(ByteWriter out, CheckRequest checkRequest) {
+        writeMap(out, checkRequest.secretValues(), ByteWriter::string, ByteWriter::string);
+    }
+
+    public static CheckRequest withSecretValues(ByteReader in, CheckRequest checkRequest) {
+        return checkRequest.withSecretValues(map(in, ByteReader::string, ByteReader::string));
+    }
+
     private static void write(ByteWriter out, Change change) {
         out.string(change.name()).optional(change.value(), ByteWriter::string);
     }

@@ -2,11 +2,16 @@ package io.quarkiverse.raftconfig.cluster.ask.model;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
@@ -17,18 +22,19 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
 /**
- * A member's request that an application checks a write, or describes how it uses properties. It never contains the value of a
- * secret.
+ * A member's request that an application checks a write, or describes how it uses properties. The value of a secret is only in
+ * {@code secretValues}, which earlier versions ignore.
  *
  * @param revision of the member's state, which the application waits for
  * @param changes that the write would make, with those of plans
  * @param otherwise the other branch of a transaction with compares
- * @param secrets the names whose values are placeholders
+ * @param secrets the names whose values are placeholders, until {@link #withReadableSecrets} replaces them
  * @param isTemporary whether all changes end
  * @param proposal the revision of the proposal that the write approves; 0 for none
+ * @param secretValues the values of {@code secrets} by name, encrypted as they would be stored. Some may be missing
  */
 public record CheckRequest(Topic topic, long revision, List<Change> changes, List<Change> otherwise, SortedSet<String> secrets,
-        boolean isTemporary, long proposal) {
+        boolean isTemporary, long proposal, SortedMap<String, String> secretValues) {
 
     /** Stands for an own secret below {@code flags.} that is not a flag. An application that evaluates flags rejects it. */
     public static final String NO_FLAG = "no flag";
@@ -55,6 +61,43 @@ public record CheckRequest(Topic topic, long revision, List<Change> changes, Lis
         changes = List.copyOf(changes);
         otherwise = List.copyOf(otherwise);
         secrets = Collections.unmodifiableSortedSet(new TreeSet<>(secrets));
+        secretValues = Collections.unmodifiableSortedMap(new TreeMap<>(secretValues));
+    }
+
+    /** Without values of secrets. */
+    public CheckRequest(Topic topic, long revision, List<Change> changes, List<Change> otherwise, SortedSet<String> secrets,
+            boolean isTemporary, long proposal) {
+        this(topic, revision, changes, otherwise, secrets, isTemporary, proposal, Collections.emptySortedMap());
+    }
+
+    public CheckRequest withSecretValues(SortedMap<String, String> values) {
+        return new CheckRequest(topic, revision, changes, otherwise, secrets, isTemporary, proposal, values);
+    }
+
+    /** @param replacement gets the name and the value of each secret, and returns another value, or null to leave it out */
+    public CheckRequest replacingSecretValues(BiFunction<String, String, @Nullable String> replacement) {
+        SortedMap<String, String> replaced = new TreeMap<>();
+        secretValues.forEach((name, value) -> replaced.compute(name, (same, none) -> replacement.apply(name, value)));
+        return withSecretValues(replaced);
+    }
+
+    /**
+     * The request that an application checks: the secrets that it can read are in the place of their placeholders. It must not
+     * leave its node.
+     *
+     * @param decrypter as for {@link #replacingSecretValues}
+     */
+    public CheckRequest withReadableSecrets(BiFunction<String, String, @Nullable String> decrypter) {
+        SortedMap<String, String> clear = replacingSecretValues(decrypter).secretValues;
+        UnaryOperator<List<Change>> real = all -> all.stream().map(it -> it.value() == null ? it
+                : new Change(it.name(), clear.getOrDefault(it.name(), it.value()), it.expectation())).toList();
+        return new CheckRequest(topic, revision, real.apply(changes), real.apply(otherwise), secrets, isTemporary, proposal,
+                clear);
+    }
+
+    /** Whether the application lacks the real value of the secret {@code name}. */
+    public boolean hasPlaceholder(String name) {
+        return secrets.contains(name) && !secretValues.containsKey(name);
     }
 
     /** For lasting changes without secrets. */
@@ -83,7 +126,8 @@ public record CheckRequest(Topic topic, long revision, List<Change> changes, Lis
         Predicate<String> isRead = name -> build.mayRead(ParsedName.of(InternalNames.propertyOf(name)).profile());
         UnaryOperator<List<Change>> read = all -> all.stream().filter(change -> isRead.test(change.name())).toList();
         return new CheckRequest(topic, revision, read.apply(changes), read.apply(otherwise),
-                new TreeSet<>(secrets.stream().filter(isRead).toList()), isTemporary, proposal);
+                new TreeSet<>(secrets.stream().filter(isRead).toList()), isTemporary, proposal, secretValues)
+                .replacingSecretValues((name, value) -> isRead.test(name) ? value : null);
     }
 
     /** What an earlier version checks. It would take a removal or a placeholder for a value, so these are left out. */
