@@ -30,6 +30,9 @@ final class SetCommand implements Runnable {
     @Option(names = "--secret", description = "As --stdin, and store the value encrypted.")
     boolean isSecret;
 
+    @Option(names = "--no-secret", description = "Store the value in clear text, although the property was secret until now.")
+    boolean isNotSecret;
+
     @Mixin
     PlanOptions plan = new PlanOptions();
 
@@ -45,16 +48,19 @@ final class SetCommand implements Runnable {
     @Override
     public void run() {
         boolean isFromInput = readsInput || isSecret;
-        if (isFromInput && value != null) {
+        if (isSecret && isNotSecret) {
+            throw CommandFailure.usage("Give either --secret or --no-secret.");
+        } else if (isFromInput && value != null) {
             throw CommandFailure.usage("With --secret or --stdin, the value comes from standard input. Leave out VALUE:",
                     "other users of this machine can see arguments.");
         } else if (!isFromInput && value == null) {
             throw CommandFailure.usage("The value is missing. Add it after the name, or add --stdin or --secret.");
         }
         StoreClient store = context.store();
-        Request request = context.request("PUT", "properties", name).with("secret", isSecret ? "true" : null)
+        Request request = context.request("PUT", "properties", name)
+                .with("secret", isSecret || isNotSecret ? String.valueOf(isSecret) : null)
                 .body("text/plain;charset=UTF-8", value == null ? input() : value.getBytes(StandardCharsets.UTF_8));
-        if (isFromInput) {
+        if (isFromInput || isNotSecret) {
             // The store overwrites a secret only with If-Match.
             revision(store).ifPresent(request::ifMatch);
         }

@@ -63,6 +63,14 @@ class ArgumentsTest {
         assertThat(user.prompts).singleElement().asString().endsWith("(hidden)");
     }
 
+    @Test
+    void noSecretOverwritesASecretWithClearText() {
+        user.run("set", "x", "1", "--no-secret").success();
+
+        assertThat(store.requests()).filteredOn(it -> it.method().equals("PUT")).singleElement()
+                .matches(it -> it.target().contains("secret=false") && it.header("If-Match").equals("\"7\""));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             set x canary --secret                 | Leave out VALUE

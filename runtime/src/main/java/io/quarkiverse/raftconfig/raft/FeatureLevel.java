@@ -12,7 +12,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The newest level that this version reads and writes. */
-    public static final int NEWEST = 7;
+    public static final int NEWEST = 8;
 
     /** From this level on, a change contains the wall clock time of its leader, and expiry uses the log's time. */
     public static final int SHOWN_TIMES = 2;
@@ -43,6 +43,9 @@ public final class FeatureLevel {
     public static final int NO_SECRET_DOWNGRADE = APPLICATION_TOKENS;
     /** From this level on, a proposal may retire an application. */
     public static final int RETIREMENTS = APPLICATION_TOKENS;
+
+    /** From this level on, the state remembers which names are secret, until a write has {@code secret=false}. */
+    public static final int SECRET_MARKS = 8;
 
     private FeatureLevel() {
     }

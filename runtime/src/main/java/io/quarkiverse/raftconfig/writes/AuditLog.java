@@ -4,6 +4,7 @@ import static io.quarkiverse.raftconfig.log.RaftConfigLog.AUDIT;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,14 @@ public final class AuditLog {
                         PropertyName.shortened(changes, it -> what(it.name(), it.property() == null)),
                         applied.revision());
             }
+        }
+    }
+
+    /** @param names that are no longer secret, if the write has stored their values */
+    static void revealed(Write write, Outcome outcome, Set<String> names) {
+        if (!names.isEmpty() && outcome instanceof Outcome.Applied applied && !applied.repeated()) {
+            applied.results().stream().map(Outcome.Result::name).filter(names::contains)
+                    .forEach(name -> done(write.transaction().by(), "make the secret " + name + " readable"));
         }
     }
 

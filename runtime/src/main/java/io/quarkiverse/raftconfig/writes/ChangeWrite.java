@@ -14,6 +14,7 @@ import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
 import static io.quarkiverse.raftconfig.writes.WriteRule.READABLE_SECRETS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.REQUIRED_TRIAL;
 import static io.quarkiverse.raftconfig.writes.WriteRule.RESERVED_NAMES;
+import static io.quarkiverse.raftconfig.writes.WriteRule.REVEALABLE;
 import static io.quarkiverse.raftconfig.writes.WriteRule.SIZE;
 import static io.quarkiverse.raftconfig.writes.WriteRule.TIMES;
 import static io.quarkiverse.raftconfig.writes.WriteRule.TRIABLE;
@@ -26,7 +27,8 @@ public final class ChangeWrite extends ListedChangesWrite {
 
     private ChangeWrite() {
         super(WritePolicy.of(TIMES, KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NEW_VALUES,
-                CONDITIONS, PLANNABLE, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, READABLE_SECRETS, CHECKED, TRIABLE));
+                CONDITIONS, REVEALABLE, PLANNABLE, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, READABLE_SECRETS, CHECKED,
+                TRIABLE));
     }
 
     /** The command of a plan has compares, which fail if a property has changed since it was encoded. */

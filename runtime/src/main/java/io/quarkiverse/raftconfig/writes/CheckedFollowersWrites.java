@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,37 +109,43 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
     /** What the follower's caller has meant, if the follower may write it. */
     private Write permitted(StampedCommand command, Duration timeout) {
         if (command instanceof Transaction transaction) {
-            Stream.concat(transaction.changes().stream(), transaction.otherwise().stream()).forEach(this::require);
+            Stream.concat(transaction.changes().stream(), transaction.otherwise().stream())
+                    .forEach(it -> require(it.name()));
             transaction.compares().forEach(it -> require(it.name()));
             // A value that begins later is checked as one that begins now, unless the write has a value for now too.
             Set<String> now = transaction.changes().stream().map(Change::name).collect(Collectors.toSet());
             List<Change> meant = transaction.changes().stream()
                     .map(it -> now.contains(Plans.nameOf(it.name())) ? it : Plans.beginningNow(it)).toList();
-            return Write.decoded(Write.Origin.FOLLOWER, ChangeWrite.KIND,
-                    transaction.with(meant, transaction.otherwise()),
-                    timeout);
+            Write write = Write.decoded(Write.Origin.FOLLOWER, ChangeWrite.KIND,
+                    transaction.with(meant, transaction.otherwise()), timeout);
+            Predicate<String> isStillSecret = writer.get().localContext().stillSecretIn(write);
+            Stream.concat(transaction.changes().stream(), transaction.otherwise().stream())
+                    .forEach(it -> requireNoSecret(it, isStillSecret));
+            return write;
         } else if (command instanceof Rollback rollback) {
             RollbackWrite kind = new RollbackWrite(rollback.toRevision(), rollback.prefix());
             require(rollback.prefix());
+            // The follower has just made a linearizable read for it.
+            Write write = Write.of(Write.Origin.FOLLOWER, kind,
+                    new Transaction(rollback.by(), rollback.comment(), null, List.of()), timeout)
+                    .with(Write.Option.AFTER_READ);
             PublishedState now = state.get();
             if (rollback.toRevision() <= now.revision()) {
                 now.diff(now.revision(), rollback.toRevision(), rollback.prefix()).forEach(it -> require(it.name()));
                 if (kind.needsTransaction(now)) {
                     throw refused("the rollback concerns proposals or planned secrets. Send it to a member");
+                } else if (kind.bringsBackClearText(write, writer.get().localContext())) {
+                    throw refused("the rollback gives a secret a value that is not encrypted yet. Send it to a member");
                 }
             }
-            // The follower has just made a linearizable read for it.
-            return Write.of(Write.Origin.FOLLOWER, kind,
-                    new Transaction(rollback.by(), rollback.comment(), null, List.of()), timeout)
-                    .with(Write.Option.AFTER_READ);
+            return write;
         }
         throw refused("followers can't send this kind of write");
     }
 
-    private void require(Change change) {
-        require(change.name());
+    private void requireNoSecret(Change change, Predicate<String> isStillSecret) {
         if (change.value() != null && (writer.get().validator().names().isSecret(change.name(), change.value())
-                || state.get().encryptedNames().test(change.name()))) {
+                || isStillSecret.test(change.name()))) {
             throw refused(PropertyName.printable(InternalNames.propertyOf(change.name()))
                     + " is secret, and followers can't write secrets. Write it through a member");
         }

@@ -27,14 +27,15 @@ record CommandSender(RetryingNodeClient nodeClient, CommandEncoder encoder, Secr
         Write write = pending.write;
         CompletableFuture<? extends StampedCommand> encrypted = command instanceof Transaction transaction
                 ? secrets.encrypted(encoder.withBegunDurations(transaction, context.secretsIn(write)), write, context,
-                        pending.deadline)
+                        pending.deadline).thenCompose(it -> secrets.revealing(it, write, context, pending.deadline))
                 : CompletableFuture.completedFuture(command);
         CompletableFuture<Outcome> applied = encrypted
                 .thenCompose(encoded -> nodeClient.proposingOnce(encoded, pending.deadline, pending::setCheckResults));
         // The outcome arrives on the event loop. Only the result of a plain write is cheap enough to be computed there.
-        return applied.thenCompose(outcome -> write.isPlain() && outcome instanceof Outcome.Applied
-                ? complete(pending, command, outcome, context)
-                : applied.thenComposeAsync(same -> complete(pending, command, outcome, context), pending.others));
+        return applied.thenCompose(outcome -> write.isPlain() && !write.is(Write.Option.NOT_SECRET)
+                && outcome instanceof Outcome.Applied
+                        ? complete(pending, command, outcome, context)
+                        : applied.thenComposeAsync(same -> complete(pending, command, outcome, context), pending.others));
     }
 
     private CompletableFuture<CompletedWrite> complete(PendingWrite pending, StampedCommand command, Outcome outcome,
@@ -55,6 +56,7 @@ record CommandSender(RetryingNodeClient nodeClient, CommandEncoder encoder, Secr
         }
         pending.outcome = outcome;
         PublishedState after = nodeClient.node().state();
+        AuditLog.revealed(write, outcome, context.revealedBy(write));
         write.kind().committed(write, context.encryption(), after);
         return CompletableFuture.completedFuture(OutcomeDecoder.decode(write, outcome, context, after.visible()));
     }

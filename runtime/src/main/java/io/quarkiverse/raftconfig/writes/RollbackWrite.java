@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -110,8 +111,15 @@ public final class RollbackWrite extends WriteKind {
     StampedCommand encode(Write write, WriteContext context, CommandEncoder encoder) {
         boolean meetsApprovals = context.encryption().names().haveApprovals()
                 && (write.origin() == Write.Origin.HTTP || Proposal.areBelow(prefix));
-        return meetsApprovals || needsTransaction(context.stored()) ? encoder.transaction(write, context)
+        return meetsApprovals || needsTransaction(context.stored()) || bringsBackClearText(write, context)
+                ? encoder.transaction(write, context)
                 : command(write.transaction());
+    }
+
+    /** Whether a {@link Rollback} would give a secret name a value in clear text. A transaction encrypts that value. */
+    boolean bringsBackClearText(Write write, WriteContext context) {
+        return valueSources(context.stored()).filter(it -> !EncryptedValue.isEncrypted(it.value())).map(Property::name)
+                .anyMatch(context.stillSecretIn(write));
     }
 
     /** Whether a {@link Rollback} would restore or end proposals, or give a property a value that is encrypted for a plan. */
@@ -141,7 +149,11 @@ public final class RollbackWrite extends WriteKind {
         if (!write.is(Write.Option.DRY_RUN)) {
             return resultOf(done, after);
         }
-        List<PropertyChange> changes = List.copyOf(storedChanges(before));
+        Predicate<String> isSecret = before.stillSecretIn(write);
+        List<PropertyChange> changes = storedChanges(before).stream()
+                .map(it -> it.after() == null || !isSecret.test(it.name()) ? it
+                        : new PropertyChange(it.name(), it.before(), SecretWrites.withheld(it.after())))
+                .toList();
         Revision preview = new Revision(done.revision(), "", before.now().wall(), null, changes);
         return CompletedWrite.of(done, InternalNames.without(changes), PlanEvent.in(preview, before.now().logMillis()));
     }

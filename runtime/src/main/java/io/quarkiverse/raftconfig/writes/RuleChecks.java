@@ -62,6 +62,7 @@ final class RuleChecks {
             case RIGHTS -> passing(write,
                     () -> write.rights().requireWrite(write.concerned().map(Change::name).distinct().toList()));
             case CONDITIONS -> passing(write, () -> checkConditions(write, context));
+            case REVEALABLE -> passing(write, () -> checkRevealable(write, context));
             case DRIFT -> passing(write, () -> DriftSearch.check(write, context));
             case REMOVALS -> passing(write, () -> checkRemovals(write));
             case PLANNABLE -> passing(write, () -> checkPlannable(write, context));
@@ -85,6 +86,7 @@ final class RuleChecks {
     boolean needCurrentState(Write write) {
         return write.rules().stream().anyMatch(rule -> switch (rule) {
             case CONDITIONS -> write.transaction().changes().stream().anyMatch(it -> isGuard(it, write));
+            case REVEALABLE -> write.is(Write.Option.NOT_SECRET);
             case PLANNABLE -> !write.schedule().isNow();
             case NEXT_START -> nextStart.mayReject(write);
             case TIMES, KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NAMES, TYPES, NEW_VALUES,
@@ -101,6 +103,25 @@ final class RuleChecks {
             throw RejectedWrite.conflict("Nothing was written, because followers can't write secrets. Send it to a member");
         } else if (!validator.encryption().isOn()) {
             throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT, ReasonCode.SECRET_NEEDS_KEY.of());
+        }
+    }
+
+    /** A plan would keep the secret value in clear text, and a proposal would show the new one before its approval. */
+    private void checkRevealable(Write write, WriteContext context) {
+        Set<String> revealed = context.revealedBy(write);
+        if (revealed.isEmpty()) {
+            return;
+        }
+        String names = PropertyName.shortened(revealed, name -> name);
+        if (secretReaders.node().isFollower()) {
+            throw RejectedWrite.conflict("Nothing was written, because followers can't change secrets. Send it to a member");
+        } else if (!write.schedule().isNow()) {
+            throw WriteErrors.refused("secret",
+                    ReasonCode.NOT_POSSIBLE.of("can't make " + names + " readable in a change that begins or ends later"));
+        } else if (!write.is(Write.Option.WITHOUT_APPROVAL)
+                && write.changes().map(Change::name).anyMatch(validator.names()::needsApproval)) {
+            throw WriteErrors.refused("secret", ReasonCode.NOT_POSSIBLE.of("can't make " + names
+                    + " readable in a change that waits for an approval. An administrator can make it without the approval"));
         }
     }
 

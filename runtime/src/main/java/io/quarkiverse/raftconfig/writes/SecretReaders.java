@@ -47,7 +47,8 @@ record SecretReaders(Node node, WriteValidator validator) {
         WriteErrors.refuse(names.isEmpty() ? List.of() : withheld(names, context, checkResults));
         WriteErrors.refuse(write.changes().filter(it -> it.value() == null).map(Change::name)
                 .flatMap(name -> Stream.ofNullable(revealedBy(name, context, checkResults))).toList());
-        if (!names.isEmpty() && write.kind() instanceof RollbackWrite rollback) {
+        if (!names.isEmpty() && write.kind() instanceof RollbackWrite rollback
+                && !rollback.bringsBackClearText(write, context)) {
             WriteErrors.refuse(keysAt(rollback, context).entrySet().stream()
                     .flatMap(it -> withoutKey(it.getKey(), it.getValue(), checkResults).stream()).toList());
         } else if (!names.isEmpty()) {

@@ -88,6 +88,20 @@ final class SecretWrites {
                         : inClearText(transaction, isRequired, obstacle));
     }
 
+    /** The same command, which ends the secrecy of its names if {@code write} does. */
+    CompletableFuture<Transaction> revealing(Transaction transaction, Write write, WriteContext context, Deadline deadline) {
+        if (context.revealedBy(write).isEmpty()) {
+            return CompletableFuture.completedFuture(transaction);
+        }
+        return nodeClient.raisingFeatureLevel(FeatureLevel.SECRET_MARKS, deadline).thenApply(obstacle -> {
+            if (!obstacle.isEmpty()) {
+                throw WriteErrors.refused("secret",
+                        ReasonCode.NOT_POSSIBLE.of("can't be false yet, so nothing was written: " + obstacle));
+            }
+            return transaction.stamped(transaction.stamp().with(Transaction.Secrecy.REVEALED));
+        });
+    }
+
     private Transaction inClearText(Transaction transaction, boolean isRequired, String why) {
         if (isRequired) {
             throw WriteErrors.refused("secret",
@@ -123,11 +137,15 @@ final class SecretWrites {
         List<Outcome.Result> results = applied.results().stream().map(result -> {
             Property it = result.property();
             return it == null || EncryptedValue.isEncrypted(it.value()) || !isMarked.test(it.name()) ? result
-                    : new Outcome.Result(result.name(), new Property(it.name(), EncryptedValue.WITHHELD, it.revision(),
-                            it.createdRevision(), it.version(), it.modifiedBy(), it.modifiedAt(), it.comment()),
-                            result.existed());
+                    : new Outcome.Result(result.name(), withheld(it), result.existed());
         }).toList();
         return completed.with(new Outcome.Applied(applied.revision(), applied.succeeded(), results, applied.repeated()));
+    }
+
+    /** The same property with a value that responses show as masked. */
+    static Property withheld(Property property) {
+        return new Property(property.name(), EncryptedValue.WITHHELD, property.revision(), property.createdRevision(),
+                property.version(), property.modifiedBy(), property.modifiedAt(), property.comment());
     }
 
     private static Transaction bounded(Transaction encrypted) {

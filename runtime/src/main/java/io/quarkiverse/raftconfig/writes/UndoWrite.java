@@ -10,6 +10,7 @@ import static io.quarkiverse.raftconfig.writes.WriteRule.OTHER_APPLICATIONS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
 import static io.quarkiverse.raftconfig.writes.WriteRule.READABLE_SECRETS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.REQUIRED_TRIAL;
+import static io.quarkiverse.raftconfig.writes.WriteRule.REVEALABLE;
 import static io.quarkiverse.raftconfig.writes.WriteRule.SIZE;
 import static io.quarkiverse.raftconfig.writes.WriteRule.TRIABLE;
 import static io.quarkiverse.raftconfig.writes.WriteRule.TYPES;
@@ -40,8 +41,8 @@ final class UndoWrite extends ListedChangesWrite {
 
     private UndoWrite() {
         // TYPES in place of NEW_VALUES: an earlier value may return although no mapping has its name.
-        super(WritePolicy.of(KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, NEXT_START,
-                OTHER_APPLICATIONS, READABLE_SECRETS, CHECKED, TRIABLE));
+        super(WritePolicy.of(KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, REVEALABLE,
+                NEXT_START, OTHER_APPLICATIONS, READABLE_SECRETS, CHECKED, TRIABLE));
     }
 
     /**

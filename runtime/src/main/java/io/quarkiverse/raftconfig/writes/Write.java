@@ -53,6 +53,8 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
         ACCEPTS_UNREADABLE,
         /** {@code secret=true}: its values are secret, whatever their names are. */
         SECRET,
+        /** {@code secret=false}: its names are no longer secret, unless the rules for names say so. */
+        NOT_SECRET,
         /** The request has neither {@code If-Match} nor {@code If-None-Match}. */
         UNCONDITIONAL,
         /** The caller has just made a linearizable read, so the state of this node is recent enough. */

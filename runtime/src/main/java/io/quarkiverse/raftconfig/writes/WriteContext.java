@@ -1,12 +1,15 @@
 package io.quarkiverse.raftconfig.writes;
 
+import java.util.Collection;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
@@ -27,8 +30,9 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
  * The state against which a write is checked and encoded.
  *
  * @param now as far as this node knows the clocks
+ * @param builds that run, as far as this node knows them
  */
-record WriteContext(PublishedState stored, SecretEncryption encryption, Clocks now) {
+record WriteContext(PublishedState stored, SecretEncryption encryption, Clocks now, Collection<ApplicationBuild> builds) {
     ClientVisibleState visible() {
         return stored.visible();
     }
@@ -52,11 +56,16 @@ record WriteContext(PublishedState stored, SecretEncryption encryption, Clocks n
 
     /** True for the names whose values are secret in {@code write}, with their plans and proposals. */
     Predicate<String> secretsIn(Write write) {
+        return markedIn(write).or(secretByRulesIn(write));
+    }
+
+    /** True for the names that are secret by their words or their declarations, or by a password in their value. */
+    private Predicate<String> secretByRulesIn(Write write) {
         NameRules names = encryption.names();
         Set<String> withPasswords = write.concerned()
                 .filter(it -> it.value() != null && names.hasPassword(it.name(), it.value()))
                 .map(Change::name).collect(Collectors.toSet());
-        return markedIn(write).or(secretNamesIn(write)).or(name -> withPasswords.contains(InternalNames.propertyOf(name)));
+        return secretNamesIn(write).or(name -> withPasswords.contains(InternalNames.propertyOf(name)));
     }
 
     /** True for secret names, unless the stored and the new values are flags. A plan may keep the stored value. */
@@ -71,17 +80,43 @@ record WriteContext(PublishedState stored, SecretEncryption encryption, Clocks n
         return name -> names.isSecret(name) && !staysFlag.test(InternalNames.propertyOf(name));
     }
 
-    /** The names that are secret regardless of {@code names.secret}: by {@code secret=true}, or as they are stored. */
+    /** The names that are secret regardless of {@code names.secret}: by {@code secret=true}, or by earlier values. */
     Predicate<String> markedIn(Write write) {
         Stream<String> said = !write.is(Write.Option.SECRET) ? Stream.empty()
                 : write.changes().filter(it -> it.value() != null).map(Change::name);
         Stream<String> taken = write.kind().valueSources(stored).filter(it -> EncryptedValue.isEncrypted(it.value()))
                 .map(it -> InternalNames.propertyOf(it.name()));
         Set<String> marked = Stream.concat(said, taken).collect(Collectors.toSet());
-        return stored.encryptedNames().or(name -> marked.contains(InternalNames.propertyOf(name)));
+        Set<String> revealed = revealedBy(write);
+        return stillSecretIn(write).or(name -> marked.contains(InternalNames.propertyOf(name)))
+                .and(name -> !revealed.contains(InternalNames.propertyOf(name)));
+    }
+
+    /** True for the names that are secret because they, or the names that they can replace, have had encrypted values. */
+    Predicate<String> stillSecretIn(Write write) {
+        Set<String> maps = write.concerned().filter(it -> it.value() != null && it.value().indexOf('=') > 0).map(Change::name)
+                .collect(Collectors.toSet());
+        boolean hasCaller = write.origin() == Write.Origin.HTTP || write.origin() == Write.Origin.JAVA;
+        Predicate<String> mayRead = name -> hasCaller && write.rights().mayRead(name);
+        SecretInheritance inheritance = new SecretInheritance(stored, builds);
+        return stored.encryptedNames().or(storedName -> {
+            String name = InternalNames.propertyOf(storedName);
+            return stored.isMarkedSecret(name, maps.contains(name), profile -> inheritance.holds(name, profile, mayRead));
+        });
+    }
+
+    /** The names that are no longer secret after {@code write}, because it has {@code secret=false}. */
+    Set<String> revealedBy(Write write) {
+        if (!write.is(Write.Option.NOT_SECRET)) {
+            return Set.of();
+        }
+        // Without a key, a secret of the rules is stored in clear text too.
+        Predicate<String> staysEncrypted = secretByRulesIn(write).and(name -> encryption.isOn());
+        return write.changes().filter(it -> it.value() != null).map(Change::name)
+                .filter(stillSecretIn(write).and(staysEncrypted.negate())).collect(Collectors.toCollection(TreeSet::new));
     }
 
     WriteContext asOf(long revision) {
-        return new WriteContext(stored.asOf(revision), encryption, now);
+        return new WriteContext(stored.asOf(revision), encryption, now, builds);
     }
 }

@@ -1,8 +1,10 @@
 package io.quarkiverse.raftconfig.writes;
 
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -45,6 +47,7 @@ record WriteContextReader(RetryingNodeClient nodeClient, SecretEncryption encryp
     }
 
     private WriteContext contextOf(PublishedState state) {
-        return new WriteContext(state, encryption, nodeClient.node().clocks());
+        return new WriteContext(state, encryption, nodeClient.node().clocks(),
+                nodeClient.node() instanceof MemberNode member ? member.buildConstraints().keySet() : Set.of());
     }
 }

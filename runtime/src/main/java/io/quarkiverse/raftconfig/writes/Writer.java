@@ -121,6 +121,11 @@ public final class Writer {
         trials.endAll();
     }
 
+    /** By the state of this node. */
+    WriteContext localContext() {
+        return reader.local();
+    }
+
     FollowerWriteRecheck recheck() {
         return recheck;
     }

@@ -58,7 +58,8 @@ class LargestImportTest {
     private Transaction encrypted(Transaction file) {
         Duration timeout = Duration.ofMinutes(1);
         return secrets.encrypted(file, Write.of(Write.Origin.HTTP, ImportWrite.KIND, file, timeout),
-                new WriteContext(node.state(), encryption, node.clocks()), Deadline.after(timeout, node)).join();
+                new WriteContext(node.state(), encryption, node.clocks(), List.of()),
+                Deadline.after(timeout, node)).join();
     }
 
     @Test

@@ -17,7 +17,8 @@ public final class ValueFormat {
 
     /** @param holder a property, change or plan */
     static String quoted(Json holder, String field) {
-        return holder.has("masked") ? SECRET : quoted(holder.text(field));
+        boolean isMasked = holder.has("masked") || (field.equals("old") && holder.has("oldMasked"));
+        return isMasked ? SECRET : quoted(holder.text(field));
     }
 
     static String quoted(String text) {

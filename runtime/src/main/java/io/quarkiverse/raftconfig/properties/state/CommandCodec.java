@@ -6,7 +6,7 @@ public final class CommandCodec {
     private static final int RESTORE_VERSION = 1;
     private static final int ROLLBACK = 65;
     private static final int ROLLBACK_VERSION = 1;
-    private static final int ROLLBACK_VERSION_NEWEST = 3;
+    private static final int ROLLBACK_VERSION_NEWEST = 4;
     private static final int IN_SESSION = 66;
     private static final int SESSION_VERSION = 1;
 
@@ -28,7 +28,7 @@ public final class CommandCodec {
         throw new AssertionError("unhandled command: " + command);
     }
 
-    /** Its versions 1 to 3 have the stamps of the versions 2 to 4 of a transaction. */
+    /** Its versions 1 to 4 have the stamps of the versions 2 to 5 of a transaction. */
     private static byte[] encode(Rollback rollback) {
         return StateWriter.toBytes(out -> out.u8(ROLLBACK).u8(TransactionCodec.version(rollback.stamp()) - 1)
                 .field(rollback.stamp(), TransactionCodec::writeStamp).string(rollback.by()).nullable(rollback.comment())

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.properties.state.Outcome.NotRestored.Reason;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Secrecy;
 
 /**
  * The state machine. One thread applies commands. Any thread may call {@link #published}.
@@ -36,6 +38,7 @@ public final class ConfigState {
     private SessionTable sessions = SessionTable.EMPTY;
     private History history = History.EMPTY;
     private FormerClusters formerClusters = FormerClusters.NONE;
+    private SecretMarks secretMarks = SecretMarks.NONE;
     private @Nullable RestoreStaging staging;
     private long historyDroppedAt;
 
@@ -103,6 +106,10 @@ public final class ConfigState {
         timeMillis = Math.max(timeMillis, command.stamp().atMillis());
         shownMillis = command.stamp().hasShownTime() ? command.stamp().shownMillis() : timeMillis;
         keys = keys.withoutExpired(timeMillis, command.stamp().keysAgeMillis());
+        if (command.stamp().secrecy() != Secrecy.UNMARKED && !secretMarks.areStored()) {
+            // Until now, a member that has run for longer may have known more of them.
+            secretMarks = SecretMarks.foundIn(snapshot()).stored();
+        }
         Outcome outcome = decide(command);
         sessions = sessions.within(command.stamp().keysMax(), timeMillis, command.stamp().keysAgeMillis());
         history = history.within(command.stamp().history(), timeMillis);
@@ -151,6 +158,7 @@ public final class ConfigState {
         keys = other.keys;
         history = other.history();
         formerClusters = other.formerClusters();
+        secretMarks = other.secretMarks().areStored() ? other.secretMarks() : SecretMarks.foundIn(other);
     }
 
     /** This state continues in another cluster, which replaces {@code cluster}. */
@@ -185,9 +193,10 @@ public final class ConfigState {
 
     /** A cheap digest. At the same index it is equal on all nodes that have applied the same commands by the same rules. */
     public long hash() {
+        // The marks are added, so that a state without them has the same digest as in earlier versions.
         return StateHash.of(table.revision(), table.namesRevision(), timeMillis, table.sizeBytes(), table.hash(),
                 history.oldestRevision(), history.sizeBytes(), keys.size(), keys.newestIndex(), sessions.size(),
-                sessions.forgottenUpTo());
+                sessions.forgottenUpTo()) + secretMarks.storedCount();
     }
 
     /**
@@ -228,7 +237,8 @@ public final class ConfigState {
     }
 
     private PublishedState snapshot() {
-        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history, formerClusters);
+        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history, formerClusters,
+                secretMarks);
     }
 
     /** A rejected command is remembered, too: its caller may know the result, so a delayed copy must not succeed later. */
@@ -299,6 +309,9 @@ public final class ConfigState {
             results.add(builder.set(Plan.begun(change.name(), clocks()), change.value()));
         }
         take(builder);
+        if (transaction.stamp().secrecy() == Secrecy.REVEALED) {
+            secretMarks = secretMarks.revealing(results.stream().flatMap(it -> Stream.ofNullable(it.property())));
+        }
         return new Outcome.Applied(table.revision(), succeeded, results, false);
     }
 
@@ -333,6 +346,7 @@ public final class ConfigState {
             Plans.cancelEarlier(builder);
             table = builder.table();
             history = history.with(builder.revision(), timeMillis);
+            secretMarks = secretMarks.after(builder.revision().changes());
         }
     }
 

@@ -134,6 +134,6 @@ public final class DeltaDecoder {
     private static PublishedState after(PublishedState before, long lastApplied, long timeMillis, PropertyTable table,
             History history, StateReader in) {
         return new PublishedState(before.repairs(), Math.max(lastApplied, before.lastApplied() + 1), timeMillis, table,
-                before.keys.followedBy(in), SessionTable.EMPTY, history, FormerClusters.NONE);
+                before.keys.followedBy(in), SessionTable.EMPTY, history, FormerClusters.NONE, SecretMarks.NONE);
     }
 }

@@ -15,6 +15,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
  * The state after a log entry, as it is stored: secrets may be encrypted, and plans, proposals and tokens are properties with
@@ -24,7 +25,7 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 public final class PublishedState {
     static final PublishedState EMPTY = new PublishedState(0, 0, 0, PropertyTable.EMPTY, IdempotencyTable.EMPTY,
             SessionTable.EMPTY,
-            History.EMPTY, FormerClusters.NONE);
+            History.EMPTY, FormerClusters.NONE, SecretMarks.NONE);
 
     /** The estimated size of a property without its texts. Part of the format. */
     private static final long OVERHEAD_BYTES = 64;
@@ -37,11 +38,12 @@ public final class PublishedState {
     final SessionTable sessions;
     private final History history;
     private final FormerClusters formerClusters;
+    private final SecretMarks secretMarks;
     private volatile @Nullable ClientVisibleState visible;
 
     PublishedState(int repairs, long lastApplied, long timeMillis, PropertyTable table, IdempotencyTable keys,
             SessionTable sessions,
-            History history, FormerClusters formerClusters) {
+            History history, FormerClusters formerClusters, SecretMarks secretMarks) {
         this.repairs = repairs;
         this.lastApplied = lastApplied;
         this.timeMillis = timeMillis;
@@ -50,6 +52,7 @@ public final class PublishedState {
         this.sessions = sessions;
         this.history = history;
         this.formerClusters = formerClusters;
+        this.secretMarks = secretMarks;
     }
 
     /**
@@ -77,6 +80,11 @@ public final class PublishedState {
     /** Empty below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#FORMER_CLUSTERS}, and on followers. */
     public FormerClusters formerClusters() {
         return formerClusters;
+    }
+
+    /** Empty on followers. */
+    public SecretMarks secretMarks() {
+        return secretMarks;
     }
 
     public long revision() {
@@ -125,12 +133,14 @@ public final class PublishedState {
 
     /** The same state, after entries up to {@code index} that have not changed it. */
     public PublishedState appliedUpTo(long index) {
-        return new PublishedState(repairs, index, timeMillis, table, keys, sessions, history, formerClusters);
+        return new PublishedState(repairs, index, timeMillis, table, keys, sessions, history, formerClusters,
+                secretMarks);
     }
 
     /** The same state in the place of {@code wrong}, or of one from another cluster. */
     PublishedState replacing(PublishedState wrong) {
-        return new PublishedState(wrong.repairs + 1, lastApplied, timeMillis, table, keys, sessions, history, formerClusters);
+        return new PublishedState(wrong.repairs + 1, lastApplied, timeMillis, table, keys, sessions, history, formerClusters,
+                secretMarks);
     }
 
     /**
@@ -139,11 +149,12 @@ public final class PublishedState {
      */
     PublishedState forFollower() {
         return new PublishedState(repairs, lastApplied, timeMillis, table, keys, SessionTable.EMPTY, history,
-                FormerClusters.NONE);
+                FormerClusters.NONE, SecretMarks.NONE);
     }
 
     PublishedState with(FormerClusters newFormerClusters) {
-        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history, newFormerClusters);
+        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history, newFormerClusters,
+                secretMarks);
     }
 
     public Optional<Property> get(String name) {
@@ -224,14 +235,30 @@ public final class PublishedState {
     /**
      * True for the names that must not get a value in clear text: their value is encrypted, or a planned or proposed one is. So
      * is another form of the same list, or the shared value that they would override. The names of plans and proposals count
-     * as their properties.
+     * as their properties. A name that was written with {@code secret=false} is left out.
      */
     public Predicate<String> encryptedNames() {
         Set<String> pending = InternalNames.withEncryptedValues(properties());
-        return name -> standingFor(InternalNames.propertyOf(name)).anyMatch(it -> {
-            Property property = find(it);
-            return pending.contains(it) || (property != null && EncryptedValue.isEncrypted(property.value()));
-        });
+        Predicate<String> isEncrypted = name -> {
+            Property property = find(name);
+            return pending.contains(name) || (property != null && EncryptedValue.isEncrypted(property.value()));
+        };
+        return stored -> {
+            String name = InternalNames.propertyOf(stored);
+            return standingFor(name).anyMatch(isEncrypted) && !secretMarks.isRevealed(name);
+        };
+    }
+
+    /**
+     * Whether the {@link SecretMarks} make the property {@code name} secret, even if it has no encrypted value any more.
+     *
+     * @param mayBeMap whether its new value may be a whole map
+     * @param inheritsFrom whether the secrets of another profile concern it. Those of {@code prod}, {@code dev} and
+     *        {@code test} always do
+     */
+    public boolean isMarkedSecret(String name, boolean mayBeMap, Predicate<String> inheritsFrom) {
+        return secretMarks.cover(name, mayBeMap, inheritsFrom.or(PropertyName::isStandardProfile))
+                && !secretMarks.isRevealed(name);
     }
 
     /** {@code name}, and the other names whose value it can replace. */
@@ -249,7 +276,8 @@ public final class PublishedState {
     /** The same state with other properties and history, for instance with secrets in clear text. */
     PublishedState reading(TreePMap<String, Property> properties, long namesRevision, History newHistory) {
         var newTable = new PropertyTable(revision(), namesRevision, properties, sizeBytes(), propertiesHash());
-        return new PublishedState(repairs, lastApplied, timeMillis, newTable, keys, sessions, newHistory, formerClusters);
+        return new PublishedState(repairs, lastApplied, timeMillis, newTable, keys, sessions, newHistory, formerClusters,
+                secretMarks);
     }
 
     /** As clients see it. */
@@ -284,7 +312,8 @@ public final class PublishedState {
      */
     public PublishedState asOf(long revision) {
         PropertyTable then = PropertyTable.of(revision, revision, history.at(revision, table.byName()));
-        return new PublishedState(repairs, lastApplied, timeMillis, then, keys, sessions, history, formerClusters);
+        return new PublishedState(repairs, lastApplied, timeMillis, then, keys, sessions, history, formerClusters,
+                secretMarks);
     }
 
     /**

@@ -107,7 +107,7 @@ public final class ScopeProjection {
 
     private static PublishedState stateOf(PublishedState newest, PropertyTable table, IdempotencyTable keys, History history) {
         return new PublishedState(newest.repairs(), newest.lastApplied(), newest.timeMillis(), table,
-                keys, SessionTable.EMPTY, history, FormerClusters.NONE);
+                keys, SessionTable.EMPTY, history, FormerClusters.NONE, SecretMarks.NONE);
     }
 
     /** With the later revisions of {@code newest}, and without those that it has dropped. */

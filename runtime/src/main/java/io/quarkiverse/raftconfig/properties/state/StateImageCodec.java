@@ -19,8 +19,8 @@ import io.quarkiverse.raftconfig.Property;
 
 /**
  * Encodes and decodes a whole state, for snapshots and backups. If a change shows another time than the log's, the version is
- * 5, or 6 if the state names former clusters, and keys, sessions and history have both times. Versions before 0.2.0 read 4
- * only.
+ * 5, and keys, sessions and history have both times. Version 6 adds the former clusters, and 7 the {@link SecretMarks}.
+ * Versions before 0.2.0 read 4 only.
  * <p>
  * Canonical: equal states give equal bytes.
  */
@@ -28,6 +28,7 @@ final class StateImageCodec {
     private static final int VERSION = 4;
     private static final int VERSION_WITH_SHOWN_TIMES = 5;
     private static final int VERSION_WITH_FORMER_CLUSTERS = 6;
+    private static final int VERSION_WITH_SECRET_MARKS = 7;
 
     record Content(PublishedState state, @Nullable RestoreStaging staging) {
     }
@@ -64,7 +65,11 @@ final class StateImageCodec {
         };
         Stream<Consumer<StateWriter>> history = HistoryCodec.pieces(state.history(), withShownTimes);
         Consumer<StateWriter> end = out -> {
-            if (version == VERSION_WITH_FORMER_CLUSTERS) {
+            if (version == VERSION_WITH_SECRET_MARKS) {
+                state.secretMarks().writeTo(out);
+                out.flag(!state.formerClusters().isEmpty());
+            }
+            if (!state.formerClusters().isEmpty()) {
                 out.all(state.formerClusters().ids(), StateWriter::string);
             }
             out.optional(staging, (to, staged) -> staged.writeTo(to));
@@ -74,7 +79,9 @@ final class StateImageCodec {
     }
 
     private static int versionOf(PublishedState state) {
-        if (!state.formerClusters().isEmpty()) {
+        if (state.secretMarks().storedCount() > 0) {
+            return VERSION_WITH_SECRET_MARKS;
+        } else if (!state.formerClusters().isEmpty()) {
             return VERSION_WITH_FORMER_CLUSTERS;
         }
         return state.hasShownTimes() ? VERSION_WITH_SHOWN_TIMES : VERSION;
@@ -109,11 +116,13 @@ final class StateImageCodec {
         IdempotencyTable keys = IdempotencyTable.readFrom(in, withShownTimes);
         SessionTable sessions = SessionTable.readFrom(in, withShownTimes);
         History history = HistoryCodec.read(in, revision, table.byName(), withShownTimes);
-        FormerClusters formerClusters = version == VERSION_WITH_FORMER_CLUSTERS ? FormerClusters.readFrom(in)
-                : FormerClusters.NONE;
+        SecretMarks marks = version == VERSION_WITH_SECRET_MARKS ? SecretMarks.readFrom(in) : SecretMarks.NONE;
+        boolean hasFormerClusters = version == VERSION_WITH_SECRET_MARKS ? in.flag() : version == VERSION_WITH_FORMER_CLUSTERS;
+        FormerClusters formerClusters = hasFormerClusters ? FormerClusters.readFrom(in) : FormerClusters.NONE;
         RestoreStaging staging = in.flag() ? RestoreStaging.readFrom(in) : null;
         in.end();
-        PublishedState state = new PublishedState(0, lastApplied, timeMillis, table, keys, sessions, history, formerClusters);
+        PublishedState state = new PublishedState(0, lastApplied, timeMillis, table, keys, sessions, history, formerClusters,
+                marks);
         if (versionOf(state) != version) {
             throw new MalformedStateException("a state of this version shows another time than the log's");
         }
@@ -121,6 +130,6 @@ final class StateImageCodec {
     }
 
     private static int readVersion(StateReader in) {
-        return in.version("state", VERSION, VERSION_WITH_FORMER_CLUSTERS);
+        return in.version("state", VERSION, VERSION_WITH_SECRET_MARKS);
     }
 }

@@ -139,9 +139,10 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
      * @param history the limits of the history after this command
      * @param shownMillis the time that the changes show, by the leader's wall clock; 0 if they show the log's time
      * @param namesCallers whether a key may belong to a caller ({@link StampedCommand#keyOf}); requires {@code shownMillis}
+     * @param secrecy what the command does to the {@link SecretMarks}
      */
     public record Stamp(long atMillis, int keysMax, long keysAgeMillis, HistoryLimits history, long shownMillis,
-            boolean namesCallers) {
+            boolean namesCallers, Secrecy secrecy) {
 
         /** Before a leader has stamped the command: no time passes, and no key can be remembered. */
         public static final Stamp NONE = new Stamp(0, 0, Long.MAX_VALUE);
@@ -157,7 +158,7 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
 
         /** Changes show the log's time. */
         public Stamp(long atMillis, int keysMax, long keysAgeMillis, HistoryLimits history) {
-            this(atMillis, keysMax, keysAgeMillis, history, 0, false);
+            this(atMillis, keysMax, keysAgeMillis, history, 0, false, Secrecy.UNMARKED);
         }
 
         /** With the default limits of the history. */
@@ -167,23 +168,37 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
 
         /** The same, but changes show {@code millis} as their time. */
         public Stamp showing(long millis) {
-            return new Stamp(atMillis, keysMax, keysAgeMillis, history, millis, false);
+            return new Stamp(atMillis, keysMax, keysAgeMillis, history, millis, false, secrecy);
         }
 
         /** The same, of a cluster that names callers. */
         public Stamp namingCallers() {
-            return new Stamp(atMillis, keysMax, keysAgeMillis, history, shownMillis, true);
+            return new Stamp(atMillis, keysMax, keysAgeMillis, history, shownMillis, true, secrecy);
         }
 
         /** The same, with other limits of the history. */
         public Stamp keeping(HistoryLimits limits) {
-            return new Stamp(atMillis, keysMax, keysAgeMillis, limits, shownMillis, namesCallers);
+            return new Stamp(atMillis, keysMax, keysAgeMillis, limits, shownMillis, namesCallers, secrecy);
+        }
+
+        public Stamp with(Secrecy newSecrecy) {
+            return new Stamp(atMillis, keysMax, keysAgeMillis, history, shownMillis, namesCallers, newSecrecy);
         }
 
         /** Whether changes show another time than the log's. */
         boolean hasShownTime() {
             return shownMillis > 0;
         }
+    }
+
+    /** What a command does to the {@link SecretMarks}. */
+    public enum Secrecy {
+        /** They are not stored, because the feature level is too low. */
+        UNMARKED,
+        /** Its encrypted values mark their names as secret. */
+        MARKED,
+        /** As {@link #MARKED}, and its other values mark their names as readable. The node that sends it asks for this. */
+        REVEALED
     }
 
     /** A condition on one property. */

@@ -7,16 +7,19 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Secrecy;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Stamp;
 
 /**
- * The bytes of a {@link Transaction} in the log. The version is 3 if the stamp has a time that the changes show, and 4 if the
- * key may belong to a caller ({@link StampedCommand#keyOf}). Versions before 0.2.0 read 2 only.
+ * The bytes of a {@link Transaction} in the log. The version is 3 if the stamp has a time that the changes show, 4 if the
+ * key may belong to a caller ({@link StampedCommand#keyOf}), and 5 if it changes the {@link SecretMarks}. Versions before 0.2.0
+ * read 2 only.
  */
 public final class TransactionCodec {
     private static final int VERSION = 2;
     private static final int VERSION_WITH_SHOWN_TIME = 3;
     private static final int VERSION_WITH_CALLERS = 4;
+    private static final int VERSION_WITH_SECRECY = 5;
 
     private static final int NONE = 0;
     private static final int ABSENT = 1;
@@ -41,7 +44,7 @@ public final class TransactionCodec {
     /** @throws MalformedStateException if these are not the bytes of a transaction, all of them */
     public static Transaction decode(byte[] bytes) {
         return StateReader.read("a transaction", bytes, in -> {
-            Stamp stamp = readStamp(in, in.version("transaction", VERSION, VERSION_WITH_CALLERS));
+            Stamp stamp = readStamp(in, in.version("transaction", VERSION, VERSION_WITH_SECRECY));
             return new Transaction(stamp, in.string(), in.nullable(), in.nullable(), in.number() - 1,
                     in.all(from -> new Compare(from.string(), readExpectation(from))), in.all(TransactionCodec::readChange),
                     in.all(TransactionCodec::readChange));
@@ -53,7 +56,9 @@ public final class TransactionCodec {
     }
 
     static int version(Stamp stamp) {
-        if (stamp.namesCallers()) {
+        if (stamp.secrecy() != Secrecy.UNMARKED) {
+            return VERSION_WITH_SECRECY;
+        } else if (stamp.namesCallers()) {
             return VERSION_WITH_CALLERS;
         }
         return stamp.hasShownTime() ? VERSION_WITH_SHOWN_TIME : VERSION;
@@ -62,19 +67,27 @@ public final class TransactionCodec {
     static void writeStamp(StateWriter out, Stamp stamp) {
         out.number(stamp.atMillis()).number(stamp.keysMax()).number(stamp.keysAgeMillis()).number(stamp.history().revisions())
                 .number(stamp.history().ageMillis()).number(stamp.history().bytes());
-        if (stamp.hasShownTime()) {
+        if (stamp.secrecy() != Secrecy.UNMARKED) {
+            out.number(stamp.shownMillis()).flag(stamp.secrecy() == Secrecy.REVEALED);
+        } else if (stamp.hasShownTime()) {
             out.number(stamp.shownMillis());
         }
     }
 
     static Stamp readStamp(StateReader in, int version) {
-        boolean hasShownTime = version >= VERSION_WITH_SHOWN_TIME;
-        Stamp stamp = new Stamp(in.number(), in.count(), in.number(), new HistoryLimits(in.count(), in.number(), in.number()),
-                hasShownTime ? in.number() : 0, version >= VERSION_WITH_CALLERS);
-        if (stamp.hasShownTime() != hasShownTime) {
+        Stamp stamp = new Stamp(in.number(), in.count(), in.number(), new HistoryLimits(in.count(), in.number(), in.number()));
+        if (version < VERSION_WITH_SHOWN_TIME) {
+            return stamp;
+        }
+        stamp = stamp.showing(in.number());
+        if (version >= VERSION_WITH_SECRECY) {
+            stamp = stamp.with(in.flag() ? Secrecy.REVEALED : Secrecy.MARKED);
+        }
+        // On its way to the leader, a command that asks to reveal its names has no time yet.
+        if (!stamp.hasShownTime() && stamp.secrecy() != Secrecy.REVEALED) {
             throw new MalformedStateException("a command of this version has a time to show");
         }
-        return stamp;
+        return version >= VERSION_WITH_CALLERS && stamp.hasShownTime() ? stamp.namingCallers() : stamp;
     }
 
     private static void writeCompare(StateWriter out, Compare compare) {

@@ -264,9 +264,9 @@ class StateCodecTest {
     @Test
     void everyOtherVersionIsRefusedByName() {
         byte[] later = TransactionCodec.encode(TRANSACTION);
-        later[0] = 5;
+        later[0] = 6;
         assertThatThrownBy(() -> TransactionCodec.decode(later)).isInstanceOf(MalformedStateException.class)
-                .hasMessageContaining("version 5");
+                .hasMessageContaining("version 6");
     }
 
     @Test
@@ -291,7 +291,7 @@ class StateCodecTest {
         ByteArrayOutputStream image = new ByteArrayOutputStream();
         StateImageCodec.write(image,
                 new PublishedState(0, 1, 0, PropertyTable.of(Long.MAX_VALUE, 0, TreePMap.empty()), empty.keys,
-                        empty.sessions, empty.history(), FormerClusters.NONE),
+                        empty.sessions, empty.history(), FormerClusters.NONE, SecretMarks.NONE),
                 null);
         assertThatThrownBy(() -> ConfigState.read(new ByteArrayInputStream(image.toByteArray())))
                 .isInstanceOf(MalformedStateException.class)

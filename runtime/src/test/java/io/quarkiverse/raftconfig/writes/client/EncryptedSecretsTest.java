@@ -236,11 +236,23 @@ class EncryptedSecretsTest {
     }
 
     @Test
-    void rollbackToATimeBeforeTheKeyIsWarnedOf() {
-        // given a secret from before there was a key, and its successor
+    void rollbackToATimeBeforeTheKeyEncryptsTheEarlierValue() {
         new Node("").store.put(NAME, "one");
         Node node = new Node(NEW);
         node.store.put(NAME, "two");
+
+        node.store.rollback(1, "", WriteOptions.DEFAULTS);
+
+        assertThat(stored(NAME)).startsWith("${encrypted:");
+        assertThat(node.store.get(NAME)).get().extracting(Property::value).isEqualTo("one");
+    }
+
+    @Test
+    void rollbackOfASecretThatWasNeverEncryptedIsWarnedOf() {
+        // given two values from before there was a key
+        new Node("").store.put(NAME, "one");
+        new Node("").store.put(NAME, "two");
+        Node node = new Node(NEW);
 
         // when the old value comes back, then it is in clear text, and the log says so
         try (Logged log = Logged.forOperators()) {

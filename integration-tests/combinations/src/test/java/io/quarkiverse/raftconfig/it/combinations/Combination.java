@@ -115,6 +115,8 @@ record Combination(Name name, Operation operation, Timing timing, Safeguard safe
     /** The feature level of the cluster. */
     enum Level {
         NEWEST(FeatureLevel.NEWEST),
+        /** Only the history shows which names were secret. */
+        BEFORE_MARKS(FeatureLevel.SECRET_MARKS - 1),
         /** Plans have their former format, as in every write through a follower. */
         BEFORE_DURATIONS(FeatureLevel.PLANS_OF_STATE - 1);
 
@@ -165,7 +167,8 @@ record Combination(Name name, Operation operation, Timing timing, Safeguard safe
                 && !(operation == Operation.REMOVE && value == Value.UNUSABLE)
                 && (pipeline == Pipeline.NONE || (operation == Operation.IMPORT && timing == Timing.NOW))
                 && (name != Name.MARKED || (level == Level.NEWEST && value == Value.USABLE))
-                && (level == Level.NEWEST || (timing != Timing.NOW && through == Through.MEMBER));
+                && (level == Level.NEWEST
+                        || (level == Level.BEFORE_DURATIONS && timing != Timing.NOW && through == Through.MEMBER));
     }
 
     /** The whole product, always in the same order. */

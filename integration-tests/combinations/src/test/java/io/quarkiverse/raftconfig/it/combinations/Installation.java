@@ -33,6 +33,8 @@ import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Name;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
+import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
 import io.quarkiverse.raftconfig.runtime.WiredNode.Deployment;
@@ -116,6 +118,12 @@ final class Installation {
 
     void restore(byte[] backup) {
         json(leader(), new Exchange("POST", "restore").query("timeout", "60s").body("application/octet-stream", backup));
+    }
+
+    /** As {@code POST /secrets/encrypt} does if it finds clear text. */
+    void dropHistory() {
+        Transaction.Stamp stamp = Transaction.Stamp.NONE.keeping(HistoryLimits.NOTHING);
+        get(leader().node().propose(new Transaction(stamp, "", null, "drop after " + revision(), List.of()), TIMEOUT_MILLIS));
     }
 
     /** With the wall clock of all nodes. */

@@ -69,7 +69,7 @@ class MarkedSecretsTest {
     }
 
     @Test
-    void itIsSecretUntilItIsRemoved() {
+    void itStaysSecretWhenItIsRemoved() {
         Installation installation = new Installation(Safeguard.DIRECT);
         WiredNode member = installation.member();
         installation.json(member, put(NAME, VALUE).query("secret", true));
@@ -80,7 +80,7 @@ class MarkedSecretsTest {
 
         // when it is removed for good
         installation.json(member, new Exchange("DELETE", "properties/" + NAME));
-        assertThat(installation.json(member, put(NAME, 3)).get("value").asText()).isEqualTo("3");
+        assertThat(installation.json(member, put(NAME, 3)).has("masked")).isTrue();
     }
 
     @Test
@@ -88,6 +88,7 @@ class MarkedSecretsTest {
         // given a list in one value, a shared value, and a proposed one
         Installation installation = new Installation(Safeguard.APPROVED);
         WiredNode member = installation.member();
+        installation.startOrders();
         List.of("%orders.pins", "pin", "shop.fee")
                 .forEach(name -> installation.json(member, put(name, 1).query("secret", true)));
 

@@ -1906,7 +1906,7 @@ paths:
       x-codeSamples:
         - lang: Shell
           source: |
-            curl -X PUT -H 'Content-Type: application/json' -d '{"level": 7}' "$API/feature-level"
+            curl -X PUT -H 'Content-Type: application/json' -d '{"level": 8}' "$API/feature-level"
 
   /secrets/encrypt:
     post:
@@ -2087,9 +2087,10 @@ components:
       name: secret
       in: query
       description: >-
-        With `true`, the values of this request are stored encrypted. Their properties stay secret until they are removed, or rolled
-        back to clear text. It needs `secrets.key`, and raises the feature level to 7.
-      schema: {type: boolean, default: false}
+        With `true`, the values of this request are stored encrypted. It needs `secrets.key`, and raises the feature level to 7.
+        Their names stay secret until a request has `false`, which raises the level to 8. With `false`, a name that `names.secret`
+        covers stays secret.
+      schema: {type: boolean}
     RaftConfigLimit:
       name: limit
       in: query
@@ -3231,6 +3232,7 @@ components:
         value: {type: [string, 'null'], description: The new value; `null` if removed or secret.}
         old: {type: [string, 'null'], description: The old value; `null` if there was none or it is secret.}
         masked: {type: boolean, description: '`true` for a secret, otherwise missing.'}
+        oldMasked: {type: boolean, description: '`true` if only the old value is secret, otherwise missing.'}
         proposes:
           type: string
           description: 'Only from nodes of earlier versions: the name of the property that a part of a proposal would change.'
@@ -3302,6 +3304,7 @@ components:
         value: {type: [string, 'null'], description: The new value; `null` if removed or secret.}
         old: {type: [string, 'null'], description: The old value; `null` if there was none or it is secret.}
         masked: {type: boolean, description: '`true` for a secret, otherwise missing.'}
+        oldMasked: {type: boolean, description: '`true` if only the old value is secret, otherwise missing.'}
         planned: {$ref: '#/components/schemas/RaftConfigPlanned'}
     RaftConfigPropertyHistory:
       type: object

@@ -73,6 +73,11 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
         require(Right.OWN, rights.owns(application), "the application " + RequestChecks.printable(application));
     }
 
+    @Override
+    public boolean mayRead(String name) {
+        return rights.mayRead(name);
+    }
+
     public void requireRead(String name) {
         require(Right.READ, List.of(name));
     }

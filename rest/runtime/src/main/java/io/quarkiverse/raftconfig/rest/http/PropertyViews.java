@@ -175,8 +175,12 @@ public final class PropertyViews {
     /** Leaves out the values of a secret. */
     private static ObjectNode addChange(PropertyChange change, ObjectNode view, NameRules rules) {
         view.put("type", change.type().name());
-        if (isSecret(change.before(), rules) || isSecret(change.after(), rules)) {
+        Property after = change.after();
+        if (isSecret(after == null ? change.before() : after, rules)) {
             return view.putNull("value").putNull("old").put("masked", true);
+        } else if (isSecret(change.before(), rules)) {
+            // Everybody can read the new value, so it must not look like a secret.
+            return view.put("value", valueOf(after)).putNull("old").put("oldMasked", true);
         }
         return view.put("value", valueOf(change.after())).put("old", valueOf(change.before()));
     }

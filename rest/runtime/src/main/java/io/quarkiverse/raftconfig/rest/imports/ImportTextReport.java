@@ -95,7 +95,7 @@ public final class ImportTextReport {
         String name = change.path("name").asText();
         boolean isMasked = change.has("masked");
         String value = isMasked ? "(secret)" : quoted(change.path("value"));
-        String old = isMasked ? "(secret)" : quoted(change.path("old"));
+        String old = isMasked || change.has("oldMasked") ? "(secret)" : quoted(change.path("old"));
         String what = switch (change.path("type").asText()) {
             case "NEW" -> "+ " + name + ": " + value;
             case "REMOVE" -> "- " + name + ": " + old;

@@ -109,8 +109,9 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
         if (supported.contains("unreadable") && call.oneOf("unreadable", "accept") != null) {
             options.add(Write.Option.ACCEPTS_UNREADABLE);
         }
-        if (supported.contains("secret") && "true".equals(call.oneOf("secret", "true", "false"))) {
-            options.add(Write.Option.SECRET);
+        String secret = supported.contains("secret") ? call.oneOf("secret", "true", "false") : null;
+        if (secret != null) {
+            options.add(secret.equals("true") ? Write.Option.SECRET : Write.Option.NOT_SECRET);
         }
         String unchecked = supported.contains("unchecked") ? call.oneOf("unchecked", "accept", "reject") : null;
         if (unchecked != null) {

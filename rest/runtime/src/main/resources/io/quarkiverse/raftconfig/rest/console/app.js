@@ -348,7 +348,7 @@ export class App {
                 return left().map((draft) => changeOf(draft, properties));
             },
             get conflicts() {
-                return secrecy(left(), drafts.secrets) === 'mixed' ? [problem(t('secretsAlone'))] : outdated();
+                return secrecy(left(), drafts) === 'mixed' ? [problem(t('secretsAlone'))] : outdated();
             },
             comment: [...new Set(reviewed.map((draft) => draft.comment).filter(Boolean))].join('; '),
             typed: (comment) => names.forEach((name) => drafts.explain(name, comment)),

@@ -24,6 +24,7 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Secrecy;
 import io.quarkiverse.raftconfig.raft.Answer;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.Entry;
@@ -137,6 +138,9 @@ public final class LogAppender {
         }
         // A command may ask that nothing of the past is kept: what it replaces was a secret in clear text.
         Transaction.Stamp stamp = write.stamp().history().revisions() > 0 ? stamp() : stamp().keeping(HistoryLimits.NOTHING);
+        if (reads(FeatureLevel.SECRET_MARKS)) {
+            stamp = stamp.with(write.stamp().secrecy() == Secrecy.REVEALED ? Secrecy.REVEALED : Secrecy.MARKED);
+        }
         return reads(FeatureLevel.NAMED_CALLERS) ? write.stamped(stamp.namingCallers()) : write.unnamed().stamped(stamp);
     }
 

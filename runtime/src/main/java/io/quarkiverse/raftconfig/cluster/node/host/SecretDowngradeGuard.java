@@ -15,8 +15,8 @@ import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /**
- * Rejects, on the leader, a write that would replace an encrypted value with clear text. The member that encoded the write may
- * not yet have known that the property is secret.
+ * Rejects, on the leader, a write that would store clear text for a secret name. The member that encoded the write may not yet
+ * have known that the property is secret.
  */
 final class SecretDowngradeGuard {
 
@@ -44,9 +44,14 @@ final class SecretDowngradeGuard {
         if (transaction == null) {
             return null;
         }
-        Predicate<String> isEncrypted = applied.encryptedNames();
+        Predicate<String> isSecret = switch (transaction.stamp().secrecy()) {
+            // A member of an earlier version knows no marks, and could never write such a name.
+            case UNMARKED -> applied.encryptedNames();
+            case MARKED -> applied.encryptedNames().or(name -> applied.isMarkedSecret(name, false, profile -> false));
+            case REVEALED -> name -> false;
+        };
         return transaction.clearTextNames().map(InternalNames::propertyOf)
-                .filter(isEncrypted.or(pending::containsKey)).findFirst()
+                .filter(isSecret.or(pending::containsKey)).findFirst()
                 .map(name -> name + " has just become secret. Send the write again").orElse(null);
     }
 

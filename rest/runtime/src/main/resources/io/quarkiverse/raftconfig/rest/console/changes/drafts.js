@@ -5,7 +5,7 @@ import { t } from '../language/texts.js';
 import { profiled } from '../model/names.js';
 import { Part } from '../part.js';
 import { ownName } from '../properties/member-uses.js';
-import { secrecy } from '../properties/secret-field.js';
+import { SECRET_PARAMETER, secrecy } from '../properties/secret-field.js';
 import { dateTime } from '../widgets/times.js';
 import { missingChecks, sideEffects } from './effects.js';
 import { make } from './writes.js';
@@ -44,6 +44,8 @@ export class Drafts extends Part {
     all = new Map();
     /** @type {Set<string>} the names that the user has marked as secret, perhaps before typing a value */
     secrets = new Set();
+    /** @type {Set<string>} the secrets whose new values everybody is to read */
+    revealed = new Set();
     #isSaving = false;
     /** @type {string | undefined} the user who made them */
     #user;
@@ -94,6 +96,16 @@ export class Drafts extends Part {
     }
 
     /**
+     * @param {string} name of a stored secret
+     * @param {boolean} isRevealed
+     */
+    reveal(name, isRevealed) {
+        this.revealed[isRevealed ? 'add' : 'delete'](name);
+        this.app.update();
+        this.check([name]);
+    }
+
+    /**
      * @param {string} name
      * @param {string} comment why the user makes the change
      */
@@ -109,6 +121,7 @@ export class Drafts extends Part {
         for (const name of names) {
             this.all.delete(name);
             this.secrets.delete(name);
+            this.revealed.delete(name);
         }
         this.app.update();
     }
@@ -165,7 +178,7 @@ export class Drafts extends Part {
             return;
         }
         try {
-            const secret = secrecy(drafts, this.secrets) === 'all' || undefined;
+            const secret = SECRET_PARAMETER[secrecy(drafts, this)];
             const options = { query: { dryRun: true, secret }, body: transaction(drafts) };
             const checked = await this.app.api.ask('POST', 'transactions', options);
             for (const draft of drafts) {
@@ -239,13 +252,13 @@ export class Drafts extends Part {
         const drafts = names.flatMap((name) => this.all.get(name) ?? []);
         const { properties } = this.app;
         const changes = drafts.map((draft) => changeOf(draft, properties));
-        const kind = secrecy(drafts, this.secrets);
+        const kind = secrecy(drafts, this);
         if (kind === 'mixed') {
             drafts[0].problem = t('secretsAlone');
             this.app.update();
             return false;
         }
-        const isSecret = kind === 'all';
+        const isSecret = SECRET_PARAMETER[kind];
         const isUndoable = !isSecret && !names.some((name) => properties.get(name).masked);
         const isProposal = drafts.some((draft) => draft.needsApproval);
         this.#isSaving = true;
@@ -356,6 +369,7 @@ export class Drafts extends Part {
                 this.keep();
                 this.all.clear();
                 this.secrets.clear();
+                this.revealed.clear();
             }
             this.#user = user;
             this.#restore();

@@ -36,7 +36,7 @@ import { trialCard } from './trial.js';
  * @property {import('./trial.js').Trial} [trial] which comes first
  * @property {boolean} [skipsTrial] whether an administrator leaves out the trial that is needed
  * @property {boolean} [skipsApproval] whether an administrator leaves out the approval that is needed
- * @property {boolean} [isSecret] whether all values are stored as secrets
+ * @property {boolean} [isSecret] true if all values become secrets, false if all are no longer secret
  * @property {string} [at] when the changes begin
  * @property {string} [until] when the earlier values return: a time, or a duration
  */

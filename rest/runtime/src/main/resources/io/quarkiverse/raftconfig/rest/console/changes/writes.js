@@ -43,7 +43,7 @@ function parameters({ trial, skipsTrial, skipsApproval, isSecret }) {
     return {
         trial: skipsTrial ? 'none' : trial && DURATION,
         approval: skipsApproval ? 'none' : undefined,
-        secret: isSecret || undefined,
+        secret: isSecret,
     };
 }
 

@@ -403,10 +403,10 @@ function proposalLine(proposal) {
 }
 
 /** @param {Change} change */
-function side({ name, type, value: now, old, masked }) {
+function side({ name, type, value: now, old, masked, oldMasked }) {
     const cell = (/** @type {unknown} */ content, /** @type {boolean} */ exists) =>
         html`<td>${exists ? content : html`<span class="muted">${t('notSet')}</span>`}</td>`;
-    const [before, after] = old && now && !masked ? sides(old, now) : [value(old, masked), value(now, masked)];
+    const [before, after] = old && now && !masked ? sides(old, now) : [value(old, masked || oldMasked), value(now, masked)];
     return html`<tr>
         <th scope="row">
             <a translate="no" href=${addressOf(name)}>${name}</a>

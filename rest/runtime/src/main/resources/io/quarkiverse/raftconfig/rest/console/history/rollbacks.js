@@ -43,7 +43,8 @@ export class Rollbacks extends Part {
         const { api, choice, frame, properties, session } = this.app;
         const changes = all.filter(({ name }) => frame.covers(name));
         const undoable = changes.filter(
-            ({ name, type, masked }) => !masked && properties.get(name).revision === (type === 'REMOVE' ? 0 : revision),
+            ({ name, type, masked, oldMasked }) =>
+                !masked && !oldMasked && properties.get(name).revision === (type === 'REMOVE' ? 0 : revision),
         );
         const left = changes.length - undoable.length;
         const wording = { title: t('undoTitle', { revision }), action: t('undo'), comment: t('undoOf', { revision }) };

@@ -191,10 +191,13 @@ export const texts = {
         willBeSharedOrDeployed:
             'The property will be removed. Then a shared value applies, if there is one, or the deployed value.',
         secret: 'Secret',
-        secretHint:
-            'It is stored encrypted, and never shown again. It stays secret until it is removed, or rolled back to clear text.',
+        secretHint: 'It is stored encrypted, and never shown again. Later values are secret too.',
+        reveal: 'Make readable',
+        revealHint:
+            'All readers see this value and later ones, unless the name itself makes it a secret. Earlier values stay hidden.',
         clearInHistory: 'Earlier values stay readable in the history.',
-        secretsAlone: 'New secrets can’t be saved together with other values. Save each secret on its own page first.',
+        secretsAlone:
+            'A value that becomes secret or readable can’t be saved together with other values. Save it on its own page first.',
         readOnly: 'You may read this property, but not change it.',
         changedMeanwhile: '{by} has changed the value since you began. It is now',
         removedMeanwhile: 'Someone has removed this property since you began.',
@@ -841,11 +844,13 @@ export const texts = {
         willBeSharedOrDeployed:
             'Der Wert wird entfernt. Dann gilt ein gemeinsamer Wert, falls es einen gibt, sonst der ausgelieferte.',
         secret: 'Geheim',
-        secretHint:
-            'Der Wert wird verschlüsselt und nie wieder gezeigt. Er bleibt geheim, bis er entfernt oder auf Klartext zurückgesetzt wird.',
+        secretHint: 'Der Wert wird verschlüsselt und nie wieder gezeigt. Auch spätere Werte sind geheim.',
+        reveal: 'Lesbar machen',
+        revealHint:
+            'Alle Lesenden sehen diesen und spätere Werte, außer wenn schon der Name ihn geheim macht. Frühere Werte bleiben verborgen.',
         clearInHistory: 'Frühere Werte bleiben im Verlauf lesbar.',
         secretsAlone:
-            'Neue geheime Werte lassen sich nicht zusammen mit anderen speichern. Speichere sie zuerst auf ihrer eigenen Seite.',
+            'Ein Wert, der geheim oder lesbar wird, lässt sich nicht zusammen mit anderen speichern. Speichere ihn zuerst auf seiner eigenen Seite.',
         readOnly: 'Du darfst diesen Wert lesen, aber nicht ändern.',
         changedMeanwhile: '{by} hat den Wert geändert, seit du begonnen hast. Er ist jetzt',
         removedMeanwhile: 'Jemand hat diesen Wert entfernt, seit du begonnen hast.',

@@ -3,7 +3,7 @@ import { t } from '../language/texts.js';
 import { isFlag } from './flag-controls.js';
 
 /**
- * Lets the user store a value as a secret. A store with one application has `names.secret` for that.
+ * Lets the user store a value as a secret, or replace a secret with a readable value. A store with one application has `names.secret` for that.
  *
  * @param {import('../app.js').App} app
  * @param {import('../model/properties.js').Property} property
@@ -12,7 +12,10 @@ export function secretField({ choice, drafts, properties }, { name, masked, revi
     const isSecret = drafts.secrets.has(name);
     // A log level or a switch has only a few possible values.
     const isChoice = properties.declarations(name).some(({ values }) => values) || isFlag(properties, name);
-    if (!choice.isShared || isChoice || (masked && !isSecret) || drafts.all.get(name)?.value === null) {
+    if (masked && !isSecret) {
+        return drafts.all.get(name)?.value ? revealField(drafts, name) : nothing;
+    }
+    if (!choice.isShared || isChoice || drafts.all.get(name)?.value === null) {
         return nothing;
     }
     const changed = (/** @type {any} */ event) => drafts.markSecret(name, event.target.checked);
@@ -23,14 +26,30 @@ export function secretField({ choice, drafts, properties }, { name, masked, revi
 }
 
 /**
- * `secret=true` applies to all values of a request, so it can't be sent with values that are no secrets.
+ * @param {import('../changes/drafts.js').Drafts} drafts
+ * @param {string} name of a stored secret that gets a new value
+ */
+function revealField(drafts, name) {
+    const isRevealed = drafts.revealed.has(name);
+    const changed = (/** @type {any} */ event) => drafts.reveal(name, event.target.checked);
+    return html`<p class="secrecy">
+            <label><input type="checkbox" .checked=${isRevealed} @change=${changed} /> ${t('reveal')}</label>
+        </p>
+        ${isRevealed ? html`<p class="muted">${t('revealHint')}</p>` : nothing}`;
+}
+
+/** By the result of {@link secrecy}. */
+export const SECRET_PARAMETER = { none: undefined, mixed: undefined, all: true, revealed: false };
+
+/**
+ * The parameter `secret` applies to all values of a request, so the user must have chosen the same for all of them.
  *
  * @param {import('../changes/drafts.js').Draft[]} drafts
- * @param {Set<string>} secrets the names that the user has marked
- * @returns {'none' | 'all' | 'mixed'}
+ * @param {{ secrets: Set<string>, revealed: Set<string> }} chosen the names that the user has marked
+ * @returns {'none' | 'all' | 'revealed' | 'mixed'}
  */
-export function secrecy(drafts, secrets) {
+export function secrecy(drafts, { secrets, revealed }) {
     const written = drafts.filter(({ value }) => value !== null);
-    const marked = written.filter(({ name }) => secrets.has(name));
-    return marked.length === 0 ? 'none' : marked.length === written.length ? 'all' : 'mixed';
+    const kinds = written.map(({ name }) => (secrets.has(name) ? 'all' : revealed.has(name) ? 'revealed' : 'none'));
+    return new Set(kinds).size > 1 ? 'mixed' : (kinds[0] ?? 'none');
 }

@@ -14,6 +14,7 @@ import { dateTime } from './times.js';
  * @property {string | null} value
  * @property {string | null} old
  * @property {boolean} [masked]
+ * @property {boolean} [oldMasked] only the old value is secret
  * @property {import('../properties/member-uses.js').Other} [deployed] what the application uses if nothing is stored
  * @property {import('../model/properties.js').Planned} [planned] the plan that a proposal would cancel, or bring back if it is NEW
  * @property {string} [ends] when it ends by itself
@@ -133,9 +134,9 @@ function planLine(item) {
 }
 
 /** @param {Change} change */
-function difference({ type, value: text, old, masked, deployed }) {
+function difference({ type, value: text, old, masked, oldMasked, deployed }) {
     const fallback = deployed && { text: deployed.value ?? null, masked: deployed.masked };
-    const before = type === 'NEW' ? fallback : { text: old, masked };
+    const before = type === 'NEW' ? fallback : { text: old, masked: masked || oldMasked };
     const after = type === 'REMOVE' ? fallback : { text, masked };
     if (before?.text && after?.text && !before.masked && !after.masked) {
         return compared(before.text, after.text);

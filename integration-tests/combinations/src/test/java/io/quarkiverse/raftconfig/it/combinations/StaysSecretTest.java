@@ -1,0 +1,158 @@
+package io.quarkiverse.raftconfig.it.combinations;
+
+import static io.quarkiverse.raftconfig.it.combinations.Exchange.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
+import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
+import io.quarkiverse.raftconfig.runtime.WiredNode;
+
+/** A name that was secret stays secret, until a write has {@code secret=false}. */
+class StaysSecretTest {
+    private static final String NAME = "%orders.stripe.key";
+    private static final String VALUE = "7654321";
+
+    private Installation installation = new Installation(Safeguard.DIRECT);
+
+    @ParameterizedTest
+    @EnumSource(names = { "NEWEST", "BEFORE_MARKS" })
+    void aRollbackToClearTextEncryptsIt(Level level) {
+        // given a value that has become secret
+        installation = new Installation(Safeguard.DIRECT, level);
+        send(put(NAME, "early"));
+        send(put(NAME, "late").query("secret", true));
+
+        // when
+        JsonNode dryRun = send(rollback(1).query("dryRun", true));
+        JsonNode made = send(rollback(1).header("Idempotency-Key", "key"));
+        JsonNode retried = send(rollback(1).header("Idempotency-Key", "key"));
+
+        // then the responses are right to call it masked
+        assertThat(List.of(dryRun, made, retried)).allMatch(it -> it.at("/changes/0/masked").asBoolean());
+        assertThat(send(Exchange.get("properties/" + NAME)).has("masked")).isTrue();
+        assertThat(installation.get(installation.member().store().get(NAME)).orElseThrow().value()).isEqualTo("early");
+        assertThat(isNextValueSecret(NAME)).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = { "NEWEST", "BEFORE_MARKS" })
+    void itStaysSecretAfterARollbackHasRemovedItAndAfterRestarts(Level level) {
+        installation = new Installation(Safeguard.DIRECT, level);
+        send(put(NAME, 1).query("secret", true));
+        send(rollback(0));
+
+        installation.restartOthers();
+
+        for (WiredNode member : installation.nodes()) {
+            assertThat(installation.json(member, put(NAME, VALUE).query("dryRun", true)).has("masked")).isTrue();
+        }
+    }
+
+    @Test
+    void theSecretOfAProfileConcernsItsApplications() {
+        send(put("%staging.stripe.key", 1).query("secret", true));
+
+        assertThat(List.of(NAME, "stripe.key")).allMatch(this::isNextValueSecret);
+    }
+
+    @Test
+    void theSecretOfAnApplicationConcernsNoOther() {
+        installation.startOrders();
+        send(put(NAME, 1).query("secret", true));
+
+        assertThat(List.of("%billing.stripe.key", "%prod.stripe.key", "stripe.key")).noneMatch(this::isNextValueSecret);
+    }
+
+    @Test
+    void aFollowerCanNotStoreClearTextForIt() {
+        // given
+        WiredNode orders = installation.startOrders();
+        send(put(NAME, "early"));
+        send(put(NAME, 1).query("secret", true));
+        send(new Exchange("DELETE", "properties/" + NAME));
+
+        // then
+        assertThat(installation.send(orders, put(NAME, VALUE)).toString()).contains("followers can't write secrets");
+        assertThat(installation.send(orders, put(NAME, VALUE).query("secret", false)).isSuccess()).isFalse();
+        assertThat(installation.send(orders, rollback(1)).toString()).contains("Send it to a member");
+    }
+
+    @Test
+    void secretFalseEndsItForThatNameOnly() {
+        // given a shared secret, and an own one
+        send(put("stripe.key", 1).query("secret", true));
+        send(put(NAME, "hidden"));
+
+        // when
+        Answer blind = installation.send(installation.member(), put(NAME, VALUE).query("secret", false));
+        send(put(NAME, VALUE).query("secret", false).header("If-Match", "*"));
+
+        // then the history shows the new value, but not the old one
+        assertThat(blind.status()).isEqualTo(428);
+        JsonNode change = send(Exchange.get("revisions/3")).at("/changes/0");
+        assertThat(change.toString()).contains(VALUE, "oldMasked").doesNotContain("hidden", "\"masked");
+        assertThat(isNextValueSecret(NAME)).isFalse();
+        assertThat(isNextValueSecret("%billing.stripe.key")).isTrue();
+    }
+
+    @Test
+    void secretFalseDoesNotOverruleTheName() {
+        send(put("db.password", 1));
+
+        assertThat(send(put("db.password", VALUE).query("secret", false).query("until", "1m").header("If-Match", "*"))
+                .has("masked")).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "at", "until" })
+    void secretFalseCanNotBePlanned(String parameter) {
+        send(put(NAME, 1).query("secret", true));
+
+        assertThat(installation.send(installation.member(),
+                put(NAME, VALUE).query("secret", false).query(parameter, "1m").header("If-Match", "*")).toString())
+                .contains("422", "begins or ends later");
+    }
+
+    @Test
+    void secretFalseCanNotBeProposed() {
+        installation = new Installation(Safeguard.APPROVED);
+        send(put("shop.fee", 1).query("secret", true).inEmergency());
+        Exchange write = put("shop.fee", VALUE).query("secret", false).header("If-Match", "*");
+
+        assertThat(installation.send(installation.member(), write).toString()).contains("422", "waits for an approval");
+        assertThat(send(write.inEmergency()).get("value").asText()).isEqualTo(VALUE);
+    }
+
+    @Test
+    void secretFalseNeedsMembersThatRememberIt() {
+        installation = new Installation(Safeguard.DIRECT, Level.BEFORE_MARKS);
+        send(put(NAME, 1).query("secret", true));
+
+        assertThat(installation.send(installation.member(), put(NAME, VALUE).query("secret", false).header("If-Match", "*"))
+                .toString()).contains("422", "feature level");
+        assertThat(send(put("other", VALUE).query("secret", false)).get("value").asText()).isEqualTo(VALUE);
+    }
+
+    private boolean isNextValueSecret(String name) {
+        Exchange write = put(name, VALUE);
+        return send(installation.member().stored().containsKey(name) ? write.header("If-Match", "*") : write).has("masked");
+    }
+
+    private static Exchange rollback(long revision) {
+        return new Exchange("POST", "rollbacks").header("If-Match", "*").body("application/json",
+                "{\"toRevision\": " + revision + ", \"prefix\": \"%orders.\"}");
+    }
+
+    private JsonNode send(Exchange request) {
+        return installation.json(installation.member(), request);
+    }
+}
