@@ -46,7 +46,7 @@ public record CheckRequestEvaluator(CheckRequest checkRequest, LocalValueChecks 
             + "quarkus.raft-config.open and build the application again";
 
     /** By types and constraints. The placeholder of a secret may have a problem too. */
-    List<CodedViolation> problemsOfValues(DecryptedState state) {
+    public List<CodedViolation> problemsOfValues(DecryptedState state) {
         List<CodedViolation> problems = new ArrayList<>();
         for (List<Change> branch : List.of(checkRequest.changes(), checkRequest.otherwise())) {
             List<Change> changes = visible(branch);

@@ -63,11 +63,9 @@ public record CollectionSyntax(Predicate<String> maps, Predicate<String> mapsOfE
     Set<String> inBothForms(Map<String, Property> properties) {
         Set<String> both = new HashSet<>();
         for (String name : properties.keySet()) {
-            for (String whole : wholes(name)) {
-                if (properties.containsKey(whole)) {
-                    both.add(whole);
-                    both.add(name);
-                }
+            for (String whole : wholes(name, properties::containsKey)) {
+                both.add(whole);
+                both.add(name);
             }
         }
         return both;
@@ -121,15 +119,20 @@ public record CollectionSyntax(Predicate<String> maps, Predicate<String> mapsOfE
 
     /** The names of lists and maps of which {@code name} is an element. */
     List<String> wholes(String name) {
+        return wholes(name, any -> true);
+    }
+
+    /** @param isWanted is asked first, because the search among the declared maps is slow */
+    private List<String> wholes(String name, Predicate<String> isWanted) {
         List<String> wholes = new ArrayList<>(0);
         ParsedName parsed = ParsedName.of(name);
         String list = parsed.list();
-        if (list != null) {
+        if (list != null && isWanted.test(list)) {
             wholes.add(list);
         }
         List<Segment> segments = parsed.segments();
         for (Segment key : segments.subList(1, segments.size())) {
-            if (!key.isInBrackets() && maps.test(key.before())) {
+            if (!key.isInBrackets() && isWanted.test(key.before()) && maps.test(key.before())) {
                 wholes.add(key.before());
             }
         }

@@ -264,13 +264,16 @@ public final class RaftConfigSource implements ConfigSource {
 
     /** Calls {@code reader} on this thread while this source is empty: it reads the configuration as it was deployed. */
     public <T> T without(Supplier<T> reader) {
-        return read(new LiveValueRead(NOTHING, name -> false), reader);
+        return reading(new LiveValueRead(NOTHING, name -> false), reader);
     }
 
-    /** Calls {@code reader} on this thread while this source shows only the properties with these {@code names}. */
+    /**
+     * Calls {@code reader} on this thread while this source shows only the properties with these {@code names}. Its cost must
+     * not depend on the size of the state, because each lookup of a security setting calls it.
+     */
     public <T> T only(Predicate<String> names, Supplier<T> reader) {
         LiveValueRead outer = CURRENT_READ.get();
-        return read(new LiveValueRead(outer == null ? state.get() : outer.state(), names), reader);
+        return reading(new LiveValueRead(outer == null ? state.get() : outer.state(), names), reader);
     }
 
     /** Calls {@code reader} on this thread while this source shows {@code state}. */
@@ -330,7 +333,10 @@ public final class RaftConfigSource implements ConfigSource {
         }
     }
 
-    /** Calls {@code reader} on this thread while this source shows the state of {@code valueRead}. */
+    /**
+     * Calls {@code reader} on this thread while this source shows the state of {@code valueRead}. That then knows all
+     * properties whose change can outdate the result.
+     */
     <T> T read(LiveValueRead valueRead, Supplier<T> reader) {
         // A write of one of these can hide or show another.
         inBothForms(valueRead.state()).forEach(valueRead::find);

@@ -6,12 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.eclipse.microprofile.config.Config;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.States;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -130,6 +135,25 @@ class RaftConfigSourceTest {
             config.getValue("greeting", String.class);
         }
         assertThat(background).as("nothing is prepared for a state that is read once").isEmpty();
+    }
+
+    /** A check builds mappings with hundreds of security settings, and reads each of them with {@code only}. */
+    @Test
+    void aLookupInAHypotheticalStateDoesNotLookAtOtherProperties() {
+        assertThat(namesExaminedByOneLookup(2500)).isEqualTo(namesExaminedByOneLookup(25));
+    }
+
+    private int namesExaminedByOneLookup(int properties) {
+        AtomicInteger examined = new AtomicInteger();
+        RaftConfigSource source = new RaftConfigSource(States.seenIn(state), name -> false, name -> false,
+                new CollectionSyntax(name -> examined.incrementAndGet() < 0, name -> false, name -> false), 270, true,
+                background::add);
+        HypotheticalState checked = DecryptedState.EMPTY.after(IntStream.range(0, properties).mapToObj(i -> "limits.n" + i)
+                .flatMap(name -> Stream.of(name, name + ".max")).map(name -> new Change(name, "1", Expectation.none()))
+                .toList());
+
+        assertThat(source.showing(checked, () -> source.only(name -> true, () -> source.getValue("limits.n7")))).isEqualTo("1");
+        return examined.get();
     }
 
     private void put(String name, @org.jspecify.annotations.Nullable String value) {
