@@ -156,7 +156,7 @@ class ArchitectureTest {
                         ours("compat"), "jakarta..", "io.quarkus.scheduler..",
                         "com.cronutils..",
                         "io.quarkus.smallrye.faulttolerance..", "io.smallrye.faulttolerance..", "io.quarkus.agroal..",
-                        "io.agroal..", "io.quarkus.credentials", "io.vertx.sqlclient", "org.apache.kafka.common.utils",
+                        "io.agroal..", "io.quarkus.credentials", "io.vertx.sqlclient", "org.apache.kafka..",
                         "com.mongodb",
                         "io.smallrye.stork.utils"));
         arrows.put(".runtime.settings",

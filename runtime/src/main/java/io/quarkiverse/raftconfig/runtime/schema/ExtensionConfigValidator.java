@@ -31,11 +31,16 @@ public interface ExtensionConfigValidator {
      * @param names a regular expression for the names without a profile
      * @param expected what it accepts, for people
      * @param accepts gets the value with its passwords replaced, and may throw instead of returning false. It connects nowhere
+     * @param checksEmptyValues false if an empty value counts as none, as it usually does
      */
-    record ValueRule(Pattern names, String expected, Predicate<String> accepts) {
+    record ValueRule(Pattern names, String expected, Predicate<String> accepts, boolean checksEmptyValues) {
 
         public ValueRule(String names, String expected, Predicate<String> accepts) {
-            this(Pattern.compile(names), expected, accepts);
+            this(Pattern.compile(names), expected, accepts, false);
+        }
+
+        public ValueRule alsoForEmptyValues() {
+            return new ValueRule(names, expected, accepts, true);
         }
     }
 

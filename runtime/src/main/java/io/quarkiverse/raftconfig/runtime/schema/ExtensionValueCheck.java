@@ -28,7 +28,8 @@ record ExtensionValueCheck(String setting, ExtensionConfigValidator.ValueRule ru
         try {
             String value = config.value(setting).getValue();
             // A library may log what it can't parse.
-            return value == null || value.isEmpty() || rule.accepts().test(EmbeddedPasswords.replaced(value));
+            return value == null || (value.isEmpty() && !rule.checksEmptyValues())
+                    || rule.accepts().test(EmbeddedPasswords.replaced(value));
         } catch (RuntimeException e) {
             return false;
         }

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.runtime.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,20 @@ class ParsersTest {
         assertThat(accepts(rule, invalid)).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = { "kafka.bootstrap.servers | a:9092,a:9092 | a:9092,",
+            "kafka.bootstrap.servers | a:9092 | ,a:9092", "kafka.bootstrap.servers | a:9092 | ''",
+            "KAFKA_BOOTSTRAP_SERVERS | a:9092 | a:9092, ,b:9092", "mp.messaging.incoming.orders.bootstrap.servers | '' | ,",
+            "mp.messaging.connector.smallrye-kafka.bootstrap.servers | a:9092 | ' '",
+            "kafka.interceptor.classes | '' | acme.Audit,", "KAFKA_METRIC_REPORTERS | acme.A, acme.B | acme.A,,acme.B",
+            "mp.messaging.incoming.orders.partition.assignment.strategy | acme.Sticky | acme.Sticky," })
+    void whatStopsTheStartOfAKafkaClientOfVersion42IsRejected(String name, String valid, String invalid) {
+        List<ExtensionConfigValidator.ValueRule> rules = new KafkaConfigValidator().values().stream()
+                .filter(it -> it.names().matcher(name).matches()).toList();
+
+        assertThat(rules).allMatch(it -> accepts(it, valid)).anyMatch(it -> !accepts(it, invalid));
+    }
+
     @Test
     void aReactiveUrlWithoutADriverIsRejected() {
         assertThat(new ReactivePoolConfigValidator().values().get(0).accepts().test("db:5432")).isFalse();
@@ -34,7 +49,7 @@ class ParsersTest {
 
     private static boolean accepts(ExtensionConfigValidator.ValueRule rule, String value) {
         try {
-            return rule.accepts().test(value);
+            return (value.isEmpty() && !rule.checksEmptyValues()) || rule.accepts().test(value);
         } catch (RuntimeException e) {
             return false;
         }
