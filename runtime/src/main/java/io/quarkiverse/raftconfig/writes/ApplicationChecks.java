@@ -27,6 +27,14 @@ public interface ApplicationChecks {
         return problems(name, value);
     }
 
+    /**
+     * The problems of a value that the application can read, but that is probably a mistake, such as {@code ture} for a
+     * boolean. They only count for a value that the store has not accepted before, and may repeat those of {@link #problems}.
+     */
+    default List<CodedReason> likelyMistakes(String name, String value) {
+        return List.of();
+    }
+
     /** Whether {@code name} is an own property of another application. The one on this node then accepts any value. */
     default boolean isOfAnotherApplication(String name) {
         return false;

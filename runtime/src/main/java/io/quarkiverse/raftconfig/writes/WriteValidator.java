@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -20,6 +21,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.name.RestClientHeaderNames;
 import io.quarkiverse.raftconfig.properties.name.StorableSettings;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -66,7 +68,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
             return CodedExceptions.reasonOf(e);
         }
         List<CodedViolation> violations = new ArrayList<>();
-        addProblems(violations, meant, values::problems, names()::isSecret);
+        addProblems(violations, meant, this::problemsOfNewValue, names()::isSecret);
         return violations.isEmpty() ? null
                 : violations.get(0).reason()
                         .withMessage(violations.stream().map(CodedViolation::message).collect(Collectors.joining("; ")));
@@ -84,8 +86,23 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
 
     /** {@link WriteRule#NEW_VALUES}. */
     void checkNewValues(Write write, WriteContext context) {
-        check(write, context, values::problems, IMPORT_VIOLATIONS_MAX);
+        boolean mayBeNew = write.kind().hasNewValues() && !UndoWrite.isUndoOrRollback(write, context);
+        check(write, context, (name, value) -> mayBeNew && !isStoredOrPlanned(name, value, context.visible())
+                ? problemsOfNewValue(name, value)
+                : values.problems(name, value), IMPORT_VIOLATIONS_MAX);
         checkFlags(write, context);
+    }
+
+    private List<CodedReason> problemsOfNewValue(String name, String value) {
+        List<CodedReason> problems = values.problems(name, value);
+        return problems.isEmpty() ? values.likelyMistakes(name, value) : problems;
+    }
+
+    /** The temporary write of a follower repeats such a value as its end. */
+    private static boolean isStoredOrPlanned(String name, String value, ClientVisibleState state) {
+        PlannedChange planned = state.planOf(name);
+        return state.get(name).filter(it -> it.value().equals(value)).isPresent()
+                || (planned != null && value.equals(planned.value()));
     }
 
     private void checkFlags(Write write, WriteContext context) {

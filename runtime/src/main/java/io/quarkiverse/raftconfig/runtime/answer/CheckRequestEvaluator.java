@@ -54,7 +54,7 @@ public record CheckRequestEvaluator(CheckRequest checkRequest, LocalValueChecks 
             for (Change change : changes) {
                 String name = change.name();
                 if (change.value() != null && !isOverridden(name, after, state)) {
-                    checks.problemsWhereDeclared(name, change.value()).forEach(it -> problems.add(it.at(name)));
+                    problemsOf(name, change.value(), state).forEach(it -> problems.add(it.at(name)));
                 }
                 if (change.value() != null && wouldBeRevealed(name)) {
                     problems.add(ReasonCode.MUST_BE_SECRET.of().at(name));
@@ -62,6 +62,14 @@ public record CheckRequestEvaluator(CheckRequest checkRequest, LocalValueChecks 
             }
         }
         return problems;
+    }
+
+    private List<CodedReason> problemsOf(String name, String value, DecryptedState state) {
+        List<CodedReason> problems = checks.problemsWhereDeclared(name, value);
+        boolean isStored = state.get(name).filter(it -> it.value().equals(value)).isPresent();
+        return problems.isEmpty() && checkRequest.topic() == CheckRequest.Topic.NEW_VALUES && !isStored
+                ? checks.likelyMistakes(name, value)
+                : problems;
     }
 
     /** Whether a permanent value of a stronger profile overrides the name. This value is checked when that one is removed. */

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.runtime.answer;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,13 @@ public record LocalValueChecks(Schema schema, PropertyUsageAnalyzer usageAnalyze
     public List<CodedReason> problemsWhereDeclared(String name, String value) {
         // The store has accepted it before, perhaps for an application that is down now.
         return possibleApplication(name) != null ? List.of() : values.problemsWhereDeclared(name, value);
+    }
+
+    @Override
+    public List<CodedReason> likelyMistakes(String name, String value) {
+        return isOfAnotherApplication(name) ? List.of()
+                : Stream.concat(Stream.of(name), nextStart.propertiesTaking(name, value).stream())
+                        .flatMap(it -> values.problemsOfBooleans(it, value).stream()).distinct().toList();
     }
 
     @Override

@@ -26,12 +26,24 @@ public final class DeclaredValueValidator {
     private static final String VALIDATE_UNKNOWN = SmallRyeConfig.SMALLRYE_CONFIG_MAPPING_VALIDATE_UNKNOWN;
 
     private final Schema schema;
-    private final ValueConversion conversion;
+    private final CachedConverters asRead;
+    private final CachedConverters withStrictBooleans;
     private final ConstraintChecker constraints;
     private final AllowedValues allowed;
     private final ConfigBuilderSettings builderSettings;
     private final boolean validatesUnknown;
-    private final Map<PropertyDeclaration, Optional<Converter<?>>> converters = new ConcurrentHashMap<>();
+
+    private record CachedConverters(ValueConversion conversion, Map<PropertyDeclaration, Optional<Converter<?>>> known) {
+        CachedConverters(ValueConversion conversion) {
+            this(conversion, new ConcurrentHashMap<>());
+        }
+
+        /** As {@link ValueConversion#of}. */
+        @Nullable
+        Converter<?> of(PropertyDeclaration declaration) {
+            return known.computeIfAbsent(declaration, it -> Optional.ofNullable(conversion.of(it))).orElse(null);
+        }
+    }
 
     /**
      * @param config of the application: with its converters
@@ -43,7 +55,8 @@ public final class DeclaredValueValidator {
             Validator validator,
             ClassLoader application) {
         this.schema = schema;
-        this.conversion = new ValueConversion(config, application);
+        this.asRead = new CachedConverters(new ValueConversion(config, application, false));
+        this.withStrictBooleans = new CachedConverters(new ValueConversion(config, application, true));
         this.constraints = new ConstraintChecker(validator, application);
         this.allowed = new AllowedValues(application);
         this.builderSettings = builderSettings;
@@ -77,12 +90,21 @@ public final class DeclaredValueValidator {
      * hidden from this application.
      */
     public List<CodedReason> problemsWhereDeclared(String name, String value) {
-        return schema.declarationsOf(name).stream().flatMap(it -> problems(it, value).stream()).distinct().toList();
+        return schema.declarationsOf(name).stream().flatMap(it -> problems(it, value, asRead).stream()).distinct().toList();
+    }
+
+    /**
+     * As {@link #problemsWhereDeclared} for the places that declare a boolean, but a word that means neither true nor false is
+     * a problem too. The application can read such a word, so this is only for values that the store has not accepted before.
+     */
+    public List<CodedReason> problemsOfBooleans(String name, String value) {
+        return schema.declarationsOf(name).stream().filter(it -> it.type().hasBoolean())
+                .flatMap(it -> problems(it, value, withStrictBooleans).stream()).distinct().toList();
     }
 
     /** Null if {@code value} is a valid flag, or the build has no check for flags. */
     public @Nullable CodedReason problemOfFlag(String value) {
-        return schema.flagCheck().flatMap(it -> problems(it, value).stream().findFirst()).orElse(null);
+        return schema.flagCheck().flatMap(it -> problems(it, value, asRead).stream().findFirst()).orElse(null);
     }
 
     /** Whether the start fails with a name below a mapping that no mapping reads. */
@@ -114,10 +136,10 @@ public final class DeclaredValueValidator {
                 .with("didYouMean", nearest);
     }
 
-    private List<CodedReason> problems(PropertyDeclaration declaration, String value) {
+    private List<CodedReason> problems(PropertyDeclaration declaration, String value, CachedConverters converters) {
         Converter<?> converter;
         try {
-            converter = converters.computeIfAbsent(declaration, it -> Optional.ofNullable(conversion.of(it))).orElse(null);
+            converter = converters.of(declaration);
         } catch (TypeNotPresentException e) {
             return List.of(ReasonCode.TYPE_NOT_LOADABLE.of(e.typeName(), declaration.declaredBy()));
         }

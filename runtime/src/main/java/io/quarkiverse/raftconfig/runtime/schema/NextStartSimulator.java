@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
@@ -87,6 +88,18 @@ public final class NextStartSimulator {
         dependents.refresh();
         return checksFor(config.withReplacedLists(changes, before, after)).stream()
                 .flatMap(check -> newProblems(check, before, after).stream()).distinct().toList();
+    }
+
+    /**
+     * The declared properties that get exactly this value from {@code name}, by an expression or as a former name. Never
+     * blocks, so it may miss a dependency that has not been recorded yet.
+     */
+    public List<String> propertiesTaking(String name, String value) {
+        List<String> declared = dependents.of(ParsedName.of(name).withoutProfile()).stream().map(Schema::withoutWildcards)
+                .filter(it -> !schema.declarationsOf(it).isEmpty()).toList();
+        return declared.isEmpty() ? declared
+                : config.showing(DecryptedState.EMPTY.after(List.of(new Change(name, value, Expectation.none()))),
+                        () -> declared.stream().filter(it -> value.equals(config.value(it).getValue())).toList());
     }
 
     private List<CodedViolation> newProblems(StartupCheck check, HypotheticalState before, HypotheticalState after) {

@@ -18,8 +18,12 @@ import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.inject.ConfigProducerUtil;
 
-/** Converts one text as the application reads it at the place of a declaration. */
-record ValueConversion(SmallRyeConfig config, ClassLoader application) {
+/**
+ * Converts one text as the application reads it at the place of a declaration.
+ *
+ * @param hasStrictBooleans whether it uses the {@link StrictBooleanConverter}
+ */
+record ValueConversion(SmallRyeConfig config, ClassLoader application, boolean hasStrictBooleans) {
 
     /**
      * Null if the application has no converter for it.
@@ -52,7 +56,12 @@ record ValueConversion(SmallRyeConfig config, ClassLoader application) {
 
     /** @return false if one is missing */
     private boolean copyConverters(ValueType type, SmallRyeConfigBuilder builder) throws ClassNotFoundException {
-        if (type.arguments().isEmpty() || !(isCollection(type) || type.is(Map.class) || type.is(Optional.class))) {
+        Converter<Boolean> booleans = config.requireConverter(Boolean.class);
+        if (hasStrictBooleans && type.arguments().isEmpty() && type.hasBoolean() && StrictBooleanConverter.canWrap(booleans)) {
+            // SmallRye Config derives the converters of primitives and arrays from it.
+            builder.withConverter(Boolean.class, Integer.MAX_VALUE, new StrictBooleanConverter(booleans));
+            return true;
+        } else if (type.arguments().isEmpty() || !(isCollection(type) || type.is(Map.class) || type.is(Optional.class))) {
             Class<?> raw = type.load(application);
             return SideEffectFreeConverters.include(raw) || ConfigBuilderSettings.copyConverter(raw, config, builder);
         }

@@ -79,6 +79,12 @@ public record ValueType(String raw, List<ValueType> arguments) {
         return isArray() || COLLECTIONS.contains(raw) || arguments.stream().anyMatch(ValueType::hasSeveral);
     }
 
+    /** Whether it is or contains a boolean. */
+    boolean hasBoolean() {
+        return isArray() ? element().hasBoolean()
+                : is(boolean.class) || is(Boolean.class) || arguments.stream().anyMatch(ValueType::hasBoolean);
+    }
+
     public boolean isArray() {
         return raw.endsWith("[]");
     }

@@ -64,6 +64,44 @@ class DeclaredValueValidatorTest {
     }
 
     @Test
+    void aNewBooleanIsAWordThatIsReadAsTrueOrItsOpposite() {
+        DeclaredValueValidator values = values(injected("a", ValueType.of("boolean"), false));
+
+        for (String word : List.of("true", "yes", "Y", "On", "1", "FALSE", "no", "n", " off ", "0")) {
+            assertThat(values.problemsOfBooleans("a", word)).as(word).isEmpty();
+        }
+        for (String word : List.of("ture", "flase", "enabled", "2", "\"true\"")) {
+            assertThat(values.problemsOfBooleans("%prod.a", word)).as(word).map(CodedReason::message)
+                    .containsExactly("must be true or false: " + Places.class.getName() + "#field declares boolean");
+            assertThat(values.problems("a", word)).as("stored: " + word).isEmpty();
+        }
+    }
+
+    @Test
+    void soIsABooleanInAContainer() {
+        ValueType one = ValueType.of(Boolean.class);
+        for (ValueType type : List.of(list(Boolean.class.getName()), one.array(), ValueType.of("boolean").array(),
+                ValueType.of(Set.class.getName(), one))) {
+            assertThat(values(injected("a", type, false)).problemsOfBooleans("a", "on,off")).as("%s", type).isEmpty();
+            assertThat(values(injected("a", type, false)).problemsOfBooleans("a", "on,of")).as("%s", type).hasSize(1);
+        }
+        ValueType map = ValueType.of(Map.class.getName(), ValueType.of(String.class), one);
+        assertThat(values(injected("a", map, false)).problemsOfBooleans("a", "x=on;y=no")).isEmpty();
+        assertThat(values(injected("a", map, false)).problemsOfBooleans("a", "x=on;y=ture")).hasSize(1);
+        assertThat(values(injected("a", one, true)).problemsOfBooleans("a", "")).isEmpty();
+        assertThat(values(injected("a", one, true)).problemsOfBooleans("a", "ture")).hasSize(1);
+    }
+
+    @Test
+    void theApplicationsOwnConverterDecidesWhatIsABoolean() {
+        SmallRyeConfig german = new SmallRyeConfigBuilder().withConverter(Boolean.class, 200, "ja"::equals).build();
+        Schema schema = SchemaTextFormat
+                .read(SchemaTextFormat.write(Set.of(), List.of(injected("a", ValueType.of("boolean"), false))));
+
+        assertThat(values(schema, german).problemsOfBooleans("a", "nein")).isEmpty();
+    }
+
+    @Test
     void emptyIsAValueOfOptionalOnesOnly() {
         ValueType number = ValueType.of("int");
         assertThat(values(injected("a", number, true)).problems("a", "")).isEmpty();

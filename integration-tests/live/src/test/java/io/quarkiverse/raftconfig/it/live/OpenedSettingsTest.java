@@ -57,6 +57,7 @@ class OpenedSettingsTest {
             return Map.of("quarkus.raft-config.application", "shop",
                     "quarkus.raft-config.open", "quarkus.datasource,quarkus.http,kafka",
                     "quarkus.raft-config.names.protected", "!quarkus.till.*",
+                    "quarkus.http.tcp-cork", "${till.cork:false}",
                     "quarkus.datasource.ledger.db-kind", "h2",
                     "quarkus.datasource.ledger.jdbc.url", "jdbc:h2:mem:ledger;DB_CLOSE_DELAY=-1",
                     "quarkus.datasource.ledger.credentials-provider", "ledger",
@@ -123,7 +124,8 @@ class OpenedSettingsTest {
             "quarkus.rest-client.warehouse.url | http://a | has no such client",
             "quarkus.datasource.jdbc.url | h2:mem:a | a JDBC driver",
             "quarkus.datasource.jdbc.url | jdbc:oracle:thin:@a | a JDBC driver",
-            "quarkus.http.port | abc | must be", "quarkus.datasource.archive.username | ann | with quotes" })
+            "quarkus.http.port | abc | must be", "quarkus.http.so-reuse-port | ture | true or false",
+            "quarkus.datasource.archive.username | ann | with quotes" })
     void aSettingIsCheckedFirst(String name, String value, String reason) {
         assertThat(put(name, value).expect(422).text()).contains(reason);
     }
@@ -137,6 +139,12 @@ class OpenedSettingsTest {
             "KAFKA_SASL_JAAS_CONFIG", "quarkus.raft-config.open", "quarkus.config.locations", "quarkus.profile" })
     void noSettingOfSecurityIsOpened(String name) {
         assertThat(put(name, "true").expect(422).text()).contains("is protected");
+    }
+
+    @Test
+    void aNameToWhichABooleanRefersIsCheckedAsOne() {
+        assertThat(put("till.cork", "ture").expect(422).text()).contains("true or false");
+        Api.send("PUT", Api.pathOf("%shop.till.cork") + "?dryRun=true", "text/plain", "on").expect(200);
     }
 
     @Test
