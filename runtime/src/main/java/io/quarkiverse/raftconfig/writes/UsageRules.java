@@ -133,7 +133,9 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
         Predicate<Change> isSecret = it -> secrets.test(it.name());
         // An application gets a placeholder for a secret that it can't read, so it may have to leave out some checks.
         boolean hasSecrets = write.concerned().anyMatch(isSecret);
-        SortedSet<String> missing = write.concerned().filter(isSecret.negate()).map(Change::name)
+        // Applications are not asked about a plan that is restored or ended. They check its value when it begins.
+        SortedSet<String> missing = write.changes().filter(it -> !InternalNames.contain(it.name()))
+                .filter(isSecret.negate()).map(Change::name)
                 .flatMap(name -> (hasSecrets ? checkResults.silentAbout(name) : checkResults.incompleteFor(name)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         if (missing.isEmpty()) {
