@@ -61,6 +61,11 @@ public final class RollbackWrite extends WriteKind {
         this.prefix = prefix;
     }
 
+    /** The comment of a rollback through the HTTP API whose caller has given none. */
+    public static String defaultComment(long toRevision) {
+        return "Rollback to revision " + toRevision;
+    }
+
     /** Without proposals: a rollback neither ends open ones nor brings others back. */
     @Override
     Write withChanges(Write write, WriteContext context) {
@@ -175,10 +180,17 @@ public final class RollbackWrite extends WriteKind {
         return WriteErrors.isMismatchOfProperty(outcome);
     }
 
-    /** The first attempt was a transaction without changes if it had nothing to do. */
+    /**
+     * The first attempt was a transaction without changes if it had nothing to do. If an earlier version has made it, it lacks
+     * the default comment.
+     */
     @Override
     List<? extends StampedCommand> firstCommands(Write write, long revision, WriteContext context, RetryDetector retries) {
-        return List.of(command(write.transaction()), write.transaction().with(List.of(), List.of()));
+        Transaction asked = write.transaction().with(List.of(), List.of());
+        Stream<Transaction> forms = defaultComment(toRevision).equals(asked.comment())
+                ? Stream.of(asked, asked.commented(null))
+                : Stream.of(asked);
+        return forms.flatMap(it -> Stream.<StampedCommand> of(command(it), it)).toList();
     }
 
     /** A rollback that was sent as a transaction is the same if it has left the properties as they were at that revision. */

@@ -84,7 +84,7 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
     }
 
     /** The same, with another comment. */
-    public Transaction commented(String comment) {
+    public Transaction commented(@Nullable String comment) {
         return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, compares, changes, otherwise);
     }
 

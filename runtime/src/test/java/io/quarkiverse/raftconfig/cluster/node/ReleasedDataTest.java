@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -47,6 +48,7 @@ import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RestorePart;
+import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Membership;
@@ -54,6 +56,13 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
+import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.RollbackWrite;
+import io.quarkiverse.raftconfig.writes.WriteLimits;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.client.AnyThread;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.client.TestWrites;
 
 /** Every build opens {@link ReleasedData} whole. The temporary secret needs an application: see {@code ReleasedSecretTest}. */
 @ParameterizedClass
@@ -112,6 +121,10 @@ class ReleasedDataTest {
                     assertThat(applied.repeated()).isTrue();
                     assertThat(applied.revision()).isEqualTo(asked.get("revision").longValue());
                 });
+            } else if (asked.get("path").textValue().equals("/rollbacks")) {
+                Outcome.RolledBack again = repeatRollback(asked);
+                assertThat(again.repeated()).isTrue();
+                assertThat(again.revision()).isEqualTo(asked.get("revision").longValue());
             }
         }
     }
@@ -157,6 +170,24 @@ class ReleasedDataTest {
         return outcome.join();
     }
 
+    /** As the HTTP API sends it now: one of these requests had no comment. */
+    private Outcome.RolledBack repeatRollback(JsonNode asked) throws IOException {
+        JsonNode body = JSON.readTree(asked.get("body").textValue());
+        long toRevision = body.get("toRevision").longValue();
+        var again = new Rollback("", body.path("comment").asText(RollbackWrite.defaultComment(toRevision)),
+                asked.at("/headers/Idempotency-Key").textValue(), toRevision, body.get("prefix").textValue());
+        var validator = new WriteValidator(WriteLimits.DEFAULTS, ApplicationChecks.NONE, encryption());
+        var client = new ConfigClient(nodes.values().iterator().next(), validator, AnyThread.alone(), 0);
+        var outcome = TestWrites.rollBack(client, again, Duration.ofSeconds(5)).subscribeAsCompletionStage();
+        assertThat(time.passUntil(outcome::isDone, 10_000)).isTrue();
+        return outcome.join();
+    }
+
+    private static SecretEncryption encryption() {
+        return new SecretEncryption("", new Keyring(ReleasedData.KEY, List.of(ReleasedData.PREVIOUS_KEY)), NameRules.DEFAULTS,
+                Map::of);
+    }
+
     private static String name(JsonNode asked) {
         return asked.get("path").textValue().substring("/properties/".length());
     }
@@ -177,8 +208,7 @@ class ReleasedDataTest {
         assertThat(stored.formerClusters().ids()).map(TextNode::valueOf).map(JsonNode.class::cast)
                 .containsExactlyElementsOf(then.path("replaced"));
 
-        DecryptedState decrypted = new SecretEncryption("", new Keyring(ReleasedData.KEY, List.of(ReleasedData.PREVIOUS_KEY)),
-                NameRules.DEFAULTS, Map::of).decrypted(stored);
+        DecryptedState decrypted = encryption().decrypted(stored);
         for (Map.Entry<String, JsonNode> secret : all.path("secrets").properties()) {
             assertThat(decrypted.get(secret.getKey()).map(Property::value)).contains(secret.getValue().textValue());
         }

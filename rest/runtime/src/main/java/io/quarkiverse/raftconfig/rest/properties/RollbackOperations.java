@@ -53,7 +53,7 @@ public final class RollbackOperations {
         call.throwIfInvalid();
         long toRevision = body.path("toRevision").longValue();
         Transaction transaction = request.transaction(
-                request.commentOrDefault(request.commentOr(comment), "Rollback to revision " + toRevision), List.of());
+                request.commentOrDefault(request.commentOr(comment), RollbackWrite.defaultComment(toRevision)), List.of());
         Write write = request.write(new RollbackWrite(toRevision, prefix), transaction.expecting(request.matchedRevision()));
         // The response may be as large as an import.
         return client.write(write).emitOn(Infrastructure.getDefaultWorkerPool())
