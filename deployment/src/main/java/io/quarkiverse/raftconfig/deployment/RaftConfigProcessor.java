@@ -117,10 +117,13 @@ public final class RaftConfigProcessor {
     @Produce(ServiceStartBuildItem.class) // Observers of the start need the node.
     @Consume(LoggingSetupBuildItem.class) // Replicated log levels come after those that Quarkus sets.
     ShutdownListenerBuildItem configurationIsComplete(RaftConfigRecorder recorder, ValidationPhaseBuildItem beans,
-            CombinedIndexBuildItem index, SchemaBuildItem schema) {
+            CombinedIndexBuildItem index, SchemaBuildItem schema, Capabilities capabilities) {
         recorder.loginReads(
                 new SecurityBeanProperties(index.getIndex(), beans.getContext().beans().collect(), schema.declarations).find());
         recorder.configurationIsComplete();
+        if (capabilities.isMissing(HTTP_API)) {
+            recorder.warnIfAlone();
+        }
         LiveValueProcessor.livePoints(beans).forEach(it -> recorder.liveValue(it.value("name").asString(),
                 it.value("type").asString(), it.value("mapping").asBoolean(), it.value("defaultValue").asString()));
         recorder.checksValues();

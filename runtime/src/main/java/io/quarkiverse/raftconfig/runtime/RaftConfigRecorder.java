@@ -79,6 +79,11 @@ public class RaftConfigRecorder {
                 VALIDATOR)));
     }
 
+    /** Recorded after the configuration is complete, for an application with only the core. */
+    public void warnIfAlone() {
+        RaftConfigHolder.ifRunning(node -> Objects.requireNonNull(node.configPhase()).settingWarnings().warnIfAlone());
+    }
+
     /** Recorded after the configuration is complete: from now on, other nodes can ask this application about new values. */
     public void checksValues() {
         RaftConfigHolder.ifRunning(node -> {

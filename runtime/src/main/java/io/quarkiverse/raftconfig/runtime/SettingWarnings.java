@@ -41,14 +41,22 @@ final class SettingWarnings {
         if (node.node().isFollower()) {
             node.settings().configured().unknown().forEach(setting -> causes.add("it ignores the unknown setting " + setting));
             similarName().ifPresent(causes::add);
-        } else if (followsNobody()) {
-            causes.add("it has the name " + application + ", but " + key("follow") + " is "
-                    + (node.settings().configured().areForOtherProfile("follow") ? "only set for another profile" : "not set")
-                    + ", so it is a cluster of its own. Set it to the address of the store. If this node is the store, confirm "
-                    + "that with " + key("members") + "=" + node.id() + "=localhost:7420");
+        } else if (node.settings().application().isPresent() && isAloneByDefault()) {
+            // A name is for a store that several applications share.
+            causes.add("it has the name " + application + ", but " + followsNobody());
         }
         causes.stream().filter(logged::add).forEach(cause -> RaftConfigLog.LOG.mayMissValues(node.id(), cause));
         return causes;
+    }
+
+    /**
+     * For an application without the HTTP API. Nobody could write to its own store from outside, so it is probably a service
+     * that was started without its variables. {@link #find} reports one that has a name.
+     */
+    void warnIfAlone() {
+        if (node.settings().application().isEmpty() && isAloneByDefault()) {
+            RaftConfigLog.LOG.mayMissValues(node.id(), followsNobody());
+        }
     }
 
     /** Only another spelling counts. A name that differs by a letter may be that of another application. */
@@ -64,11 +72,18 @@ final class SettingWarnings {
         return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
     }
 
-    /** A name is for a store that several applications share. */
-    private boolean followsNobody() {
+    private String followsNobody() {
+        return key("follow") + " is "
+                + (node.settings().configured().areForOtherProfile("follow") ? "only set for another profile" : "not set")
+                + ", so it is a cluster of its own. Set it to the address of the store. If this node is the store, confirm "
+                + "that with " + key("members") + "=" + node.id() + "=localhost:7420";
+    }
+
+    /** Whether it is a cluster of one in production, and no setting says that this is meant. */
+    private boolean isAloneByDefault() {
         ValidatedSettings settings = node.settings();
-        return settings.launchMode() == LaunchMode.NORMAL && settings.application().isPresent()
-                && settings.members().isEmpty() && settings.join().isEmpty() && settings.followersPort().isEmpty()
+        return settings.launchMode() == LaunchMode.NORMAL && settings.members().isEmpty() && settings.join().isEmpty()
+                && settings.followersPort().isEmpty()
                 && node.status() instanceof MemberStatus member && member.membership().replicas().size() == 1;
     }
 }
