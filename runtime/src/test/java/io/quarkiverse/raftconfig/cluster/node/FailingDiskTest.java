@@ -192,6 +192,44 @@ class FailingDiskTest {
     }
 
     @Test
+    void aDiskIsNotBlamedForAPauseOfTheWholeProcess() {
+        // given a write that ends a moment after a pause of three seconds
+        VirtualCluster cluster = VirtualCluster.running(1, 1);
+        NodeId node = cluster.leader();
+        cluster.lanes(node).nextStoreTaskTakes(3_100_000);
+        var write = cluster.put(node, "a", "1").toCompletableFuture();
+        cluster.time().passMillis(10);
+
+        // when
+        cluster.loop(node).pause();
+        cluster.time().passMillis(3_000);
+        cluster.loop(node).resume();
+        cluster.time().passMillis(10);
+
+        // then
+        assertThat(cluster.node(node).status().degraded()).isNull();
+        cluster.await(write::isDone);
+    }
+
+    @Test
+    void aDiskThatStillHangsAfterAPauseIsReported() {
+        // given
+        VirtualCluster cluster = VirtualCluster.running(1, 1);
+        NodeId node = cluster.leader();
+        cluster.lanes(node).nextStoreTaskTakes(10_000_000);
+        var unused = cluster.put(node, "a", "1");
+        cluster.time().passMillis(10);
+
+        // when
+        cluster.loop(node).pause();
+        cluster.time().passMillis(3_000);
+        cluster.loop(node).resume();
+
+        // then
+        cluster.await(() -> "the disk does not answer".equals(cluster.node(node).status().degraded()));
+    }
+
+    @Test
     void leaderWhoseDiskHangsGivesWayAndComesBack() {
         // given a leader whose disk takes four seconds for the next commit
         VirtualCluster cluster = VirtualCluster.running(3, 1);

@@ -5,17 +5,27 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
 /**
  * Logs and reports a disk that has not answered for an election timeout. The core then stops leading, and does not campaign.
  * For a disk that fails, see {@link NodeAvailability#storeFailed}. Lives on the loop.
+ * <p>
+ * While the whole process is paused, the disk can't answer. So the detector checks several times within its patience, and
+ * begins to count again if a check comes much too late.
  */
 public final class DiskStallDetector extends NodeComponent {
+    private static final int CHECKS_PER_PATIENCE = 4;
+
     private final long patienceMillis;
+    private final long intervalMillis;
     private final Runnable onChange;
     private final ReschedulableTimer timer;
+    private long nextCheckMillis = Long.MAX_VALUE;
+    /** When the last pause of the process ended. */
+    private long runningSinceMillis = Long.MIN_VALUE;
     private boolean silent;
     private boolean over;
 
     public DiskStallDetector(SharedNodeServices services, Runnable onChange) {
         super(services);
         this.patienceMillis = services.settings().raft().electionTimeoutMillis();
+        this.intervalMillis = Math.max(1, patienceMillis / CHECKS_PER_PATIENCE);
         this.onChange = onChange;
         this.timer = new ReschedulableTimer(loop, this::checkDisk);
     }
@@ -24,15 +34,20 @@ public final class DiskStallDetector extends NodeComponent {
         return silent;
     }
 
-    /** Checks now, and again when the oldest unfinished write will have taken too long. */
+    /** Checks now, and again later if a write is unfinished. */
     public void checkDisk() {
         if (over) {
             return;
         }
-        long since = writer.waitingSinceMillis();
-        long patienceEnds = since == Long.MAX_VALUE ? Long.MAX_VALUE : since + patienceMillis;
-        boolean nowSilent = loop.nowMillis() >= patienceEnds;
-        timer.setTo(nowSilent ? Long.MAX_VALUE : patienceEnds);
+        long now = loop.nowMillis();
+        if (now - intervalMillis > nextCheckMillis) {
+            runningSinceMillis = now;
+        }
+        long since = Math.max(writer.waitingSinceMillis(), runningSinceMillis);
+        boolean isWaiting = since != Long.MAX_VALUE;
+        boolean nowSilent = isWaiting && now - since >= patienceMillis;
+        nextCheckMillis = isWaiting && !nowSilent ? Math.min(since + patienceMillis, now + intervalMillis) : Long.MAX_VALUE;
+        timer.setTo(nextCheckMillis);
         if (nowSilent == silent) {
             return;
         }
