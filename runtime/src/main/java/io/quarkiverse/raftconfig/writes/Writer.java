@@ -90,7 +90,7 @@ public final class Writer {
         return Uni.createFrom().deferred(() -> {
             PendingWrite pending = new PendingWrite(retries.withScopedKey(write), nodeClient);
             Uni<CompletedWrite> result = AuditLog
-                    .of(pending, Uni.createFrom().completionStage(() -> start(pending)).emitOn(answers.get()))
+                    .of(pending, Uni.createFrom().completionStage(() -> start(pending)).plug(ResultDelivery.on(answers.get())))
                     .map(completed -> completed.with(pending.checkResults, pending.startProblems))
                     .onFailure().transform(failure -> RuleChecks.explained(failure, pending.write));
             return TrialRunner.endingOnCancellation(write, result);

@@ -28,6 +28,7 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.writes.CallerName;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.StoredSecrets;
 import io.quarkiverse.raftconfig.writes.TokenWriter;
 import io.quarkiverse.raftconfig.writes.Write;
@@ -228,6 +229,6 @@ public final class ConfigClient {
     }
 
     private <T> Uni<T> uni(Supplier<CompletableFuture<T>> call) {
-        return Uni.createFrom().deferred(() -> Uni.createFrom().completionStage(call).emitOn(answers.get()));
+        return Uni.createFrom().deferred(() -> Uni.createFrom().completionStage(call).plug(ResultDelivery.on(answers.get())));
     }
 }

@@ -25,6 +25,7 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
+import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.RetirementWrite;
 import io.quarkiverse.raftconfig.writes.TokenRules;
 import io.quarkiverse.raftconfig.writes.Write;
@@ -48,7 +49,8 @@ public record ApplicationRetirement(Node node, ConfigClient client, WriteRespons
         // The write expects the state that the response lists, so nothing is left behind that was written meanwhile.
         Uni<ResponseBuilder> attempt = Uni.createFrom()
                 .deferred(() -> client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())))
-                .emitOn(Infrastructure.getDefaultWorkerPool()).flatMap(state -> write(request, application, state));
+                .plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()))
+                .flatMap(state -> write(request, application, state));
         return requireStopped(application).chain(() -> request.matchedRevision() >= 0 ? attempt
                 : attempt.onFailure(RevisionMismatch.class).retry().until(mismatch -> !request.timeout().isOver()));
     }

@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.ext.web.RoutingContext;
@@ -41,7 +42,7 @@ public final class Responses {
 
     /** The outcome of {@code stage}, on a thread that may block. */
     public static <T> Uni<T> onWorker(Supplier<CompletionStage<T>> stage) {
-        return Uni.createFrom().completionStage(stage).emitOn(Infrastructure.getDefaultWorkerPool());
+        return Uni.createFrom().completionStage(stage).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()));
     }
 
     /**

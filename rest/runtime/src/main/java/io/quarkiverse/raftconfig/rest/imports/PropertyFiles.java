@@ -64,6 +64,7 @@ import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.ImportWrite;
+import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
@@ -269,7 +270,7 @@ public final class PropertyFiles {
         WriteRequest request = file.request();
         Uni<ResponseBuilder> attempt = Uni.createFrom()
                 .deferred(() -> client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())))
-                .emitOn(Infrastructure.getDefaultWorkerPool()).flatMap(state -> write(file, request, state));
+                .plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(state -> write(file, request, state));
         return !request.matchesAnyRevision() || request.trial() != null ? attempt
                 : attempt.onFailure(RevisionMismatch.class).retry().until(mismatch -> !request.timeout().isOver())
                         .onFailure(RevisionMismatch.class)

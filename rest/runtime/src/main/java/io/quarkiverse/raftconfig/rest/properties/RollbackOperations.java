@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.RollbackWrite;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -56,7 +57,7 @@ public final class RollbackOperations {
                 request.commentOrDefault(request.commentOr(comment), RollbackWrite.defaultComment(toRevision)), List.of());
         Write write = request.write(new RollbackWrite(toRevision, prefix), transaction.expecting(request.matchedRevision()));
         // The response may be as large as an import.
-        return client.write(write).emitOn(Infrastructure.getDefaultWorkerPool())
+        return client.write(write).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()))
                 .flatMap(completed -> completed.proposal() == null
                         ? response(completed, toRevision, request)
                         : writeResponses.proposed(request, completed, Json.object()));

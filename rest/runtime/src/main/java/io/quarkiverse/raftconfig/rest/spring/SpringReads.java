@@ -29,6 +29,7 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
+import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -84,7 +85,7 @@ public final class SpringReads {
         call.throwIfInvalid();
         ClientDialect dialect = type.equals(SPRING) ? ClientDialect.SPRING : ClientDialect.QUARKUS;
         Uni<ClientVisibleState> read = address == Address.CURRENT ? client.read(confirmed) : newest();
-        return read.emitOn(Infrastructure.getDefaultWorkerPool()).flatMap(state -> {
+        return read.plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(state -> {
             List<String> unknown = address == Address.LENIENT ? List.of() : sources.unknownLabels(state.table());
             if (!unknown.isEmpty()) {
                 throw Problem.notFound("There are no properties below \"" + PropertyName.shortened(unknown, it -> it)

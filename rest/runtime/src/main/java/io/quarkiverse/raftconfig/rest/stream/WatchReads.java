@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
+import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.client.WatchCursor;
 import io.quarkiverse.raftconfig.writes.client.WatchParameters;
@@ -70,7 +71,8 @@ public final class WatchReads {
         EventStream stream = new EventStream(request, context, watch, selection, encoder, rules, intervals,
                 caller.credentialsExpireAtSeconds());
         request.addEndHandler(ended -> stream.closed());
-        return Uni.createFrom().completionStage(watch::begin).emitOn(task -> context.runOnContext(on -> task.run()))
+        return Uni.createFrom().completionStage(watch::begin)
+                .plug(ResultDelivery.on(task -> context.runOnContext(on -> task.run())))
                 .onFailure().invoke(watch::close)
                 .flatMap(begun -> {
                     if (request.response().closed()) {
