@@ -150,7 +150,7 @@ class ArchitectureTest {
                         "runtime.source", "runtime.schema", "runtime.uses"));
         arrows.put(".runtime.platform",
                 List.of(ROOT, ours("properties.name"), ours("runtime.schema"), ours("runtime.source"), ours("runtime.live"),
-                        MUTINY, "io.quarkus.cache..",
+                        ours("cluster.trial"), "javax.sql", MUTINY, "io.quarkus.cache..",
                         SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                         "org.eclipse.microprofile.rest.client..", "org.eclipse.microprofile.faulttolerance..", "io.quarkus.arc",
                         ours("compat"), "jakarta..", "io.quarkus.scheduler..",

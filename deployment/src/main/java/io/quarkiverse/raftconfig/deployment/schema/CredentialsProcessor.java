@@ -14,6 +14,8 @@ import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.processor.DotNames;
 import io.quarkus.bootstrap.classloading.QuarkusClassLoader;
+import io.quarkus.deployment.Capabilities;
+import io.quarkus.deployment.Capability;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 
@@ -24,13 +26,15 @@ import io.quarkus.deployment.annotations.BuildStep;
 public final class CredentialsProcessor {
 
     private static final String PROVIDER = "io.quarkiverse.raftconfig.runtime.platform.StoredCredentialsProvider";
+    private static final String PROBE = "io.quarkiverse.raftconfig.runtime.platform.CredentialsTrialProbe";
     private static final String CREDENTIALS = ".credentials-provider";
     private static final String BEAN = CREDENTIALS + "-name";
 
     @BuildStep
-    void bean(BuildProducer<AdditionalBeanBuildItem> beans) {
+    void beans(Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
         if (!names().isEmpty() && QuarkusClassLoader.isClassPresentAtRuntime("io.quarkus.credentials.CredentialsProvider")) {
-            beans.produce(AdditionalBeanBuildItem.builder().addBeanClass(PROVIDER).setDefaultScope(DotNames.SINGLETON)
+            List<String> classes = capabilities.isPresent(Capability.AGROAL) ? List.of(PROVIDER, PROBE) : List.of(PROVIDER);
+            beans.produce(AdditionalBeanBuildItem.builder().addBeanClasses(classes).setDefaultScope(DotNames.SINGLETON)
                     .setUnremovable().build());
         }
     }

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.runtime.platform;
 
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.function.Supplier;
 
 import jakarta.inject.Named;
@@ -28,5 +29,20 @@ public class StoredCredentialsProvider implements CredentialsProvider {
                         PASSWORD_PROPERTY_NAME, config.getValue(name + ".password", String.class)));
         return config.getConfigSource(RaftConfigSource.NAME).map(it -> ((RaftConfigSource) it).only(any -> true, both))
                 .orElseGet(both);
+    }
+
+    /** Whether a trial has changed the user or the password, also through an expression. */
+    boolean isTried(String name) {
+        return ConfigProvider.getConfig().unwrap(SmallRyeConfig.class).getConfigSource(RaftConfigSource.NAME)
+                .map(it -> !credentialsIfSet(name).equals(((RaftConfigSource) it).withoutTrial(() -> credentialsIfSet(name))))
+                .orElse(false);
+    }
+
+    private Map<String, String> credentialsIfSet(String name) {
+        try {
+            return getCredentials(name);
+        } catch (NoSuchElementException e) {
+            return Map.of();
+        }
     }
 }

@@ -276,6 +276,11 @@ public final class RaftConfigSource implements ConfigSource {
         return reading(new LiveValueRead(outer == null ? state.get() : outer.state(), names), reader);
     }
 
+    /** Calls {@code reader} on this thread while this source shows the stored values in place of tried ones. */
+    public <T> T withoutTrial(Supplier<T> reader) {
+        return reading(new LiveValueRead(state.get().committed().seen(), name -> true), reader);
+    }
+
     /** Calls {@code reader} on this thread while this source shows {@code state}. */
     public <T> T showing(HypotheticalState state, Supplier<T> reader) {
         return reading(new LiveValueRead(state, name -> true), reader);

@@ -71,7 +71,7 @@ class OpenedSettingsTest {
 
     @AfterEach
     void removeValues() {
-        Api.removeAll("quarkus.", "kafka");
+        Api.removeAll("quarkus.", "kafka", "ledger.");
     }
 
     @ParameterizedTest
@@ -217,6 +217,32 @@ class OpenedSettingsTest {
 
         // then no request has failed
         requests.join();
+        execute("ALTER USER blue SET PASSWORD 'first'");
+    }
+
+    @Test
+    void aTrialOfCredentialsOpensANewConnection() throws SQLException {
+        // given another user, and a pool that needs no new connection
+        execute("CREATE USER red PASSWORD 'right' ADMIN");
+        try (Connection old = ledger.getConnection()) {
+            String user = old.getMetaData().getUserName();
+
+            // when a wrong password or a wrong user is tried, then the trial fails
+            for (Api.Answer failed : List.of(tryCredentials("red", "canary"), tryCredentials("nobody", "right"))) {
+                assertThat(failed.expect(422).text()).contains("can't connect to the data source ledger", "SQLSTATE 28000")
+                        .doesNotContain("canary");
+            }
+
+            // and the right ones pass, while the pool keeps its connection
+            tryCredentials("red", "right").expect(200);
+            assertThat(old.isValid(10)).isTrue();
+            assertThat(old.getMetaData().getUserName()).isEqualTo(user);
+        }
+    }
+
+    private static Api.Answer tryCredentials(String user, String password) {
+        return Api.send("PATCH", "properties?application=shop&trial=10s", "application/merge-patch+json",
+                "{\"ledger.user\": \"" + user + "\", \"ledger.password\": \"" + password + "\"}");
     }
 
     private String user() {
