@@ -53,6 +53,7 @@ class WrongSecretTest {
 
     @ConfigMapping(prefix = "bank")
     public interface Bank {
+        /** Is stored as text. */
         int pin();
     }
 }
