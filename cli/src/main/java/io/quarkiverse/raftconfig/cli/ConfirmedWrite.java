@@ -73,7 +73,8 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
     /** What the user agrees to. Unlike the report, it has whole values. */
     private static String actions(Json preview) {
         return List
-                .of(preview.list("changes").stream().map(it -> List.of(it.at("name"), it.at("old"), it.at("value"))).toList(),
+                .of(preview.list("changes").stream()
+                        .map(it -> List.of(it.at("name"), it.at("old"), it.at("value"), it.at("replaces"))).toList(),
                         preview.list("plans"), preview.list("drift"), preview.list("cancelled"))
                 .toString();
     }

@@ -17,7 +17,7 @@ final class ImportOptions {
     @Option(names = "--max-removals", paramLabel = "COUNT", description = "Reject more removals than this. Default: 5.")
     int removalsMax = 5;
 
-    @Option(names = "--drift", paramLabel = "reject|keep|overwrite", description = "What happens to properties that somebody else has changed. Default: reject, which writes nothing.")
+    @Option(names = "--drift", paramLabel = "reject|keep|overwrite", description = "What happens to properties that somebody else has changed, or has overridden for a deployment. Default: reject, which writes nothing.")
     @Nullable
     String drift;
 

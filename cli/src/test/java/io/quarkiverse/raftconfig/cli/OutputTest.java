@@ -67,6 +67,26 @@ class OutputTest {
     }
 
     @Test
+    void aNewPropertyThatReplacesADeployedValueIsAChange() {
+        store.answer(json("""
+                {'revision':2,'drift':[{'name':'login','kind':'OVERRIDDEN','application':'shop','source':'config/a'}],'changes':[
+                 {'name':'login','type':'NEW','value':'false','replaces':[{'application':'shop','masked':true,'source':'config/a'}]},
+                 {'name':'size','type':'NEW','value':'3','replaces':[{'application':'shop','value':'1','source':'a'},
+                                                                     {'application':'mail','value':'2','source':'b'}]}]}"""));
+
+        assertThat(user.run("set", "x", "1").success()).isEqualTo("""
+                Revision 2: 2 changes.
+
+                Changed by others:
+                ! login is overridden by config/a in the deployment of shop
+
+                Changes:
+                ~ login: (hidden) -> "false" (replaces the value from config/a)
+                ~ size: "1" -> "3" (replaces "1" from a in shop, replaces "2" from b in mail)
+                """);
+    }
+
+    @Test
     void aListHasAllPagesAlsoAfterAnEmptyOne() {
         store.answer(json("{'properties':[{'name':'long.name','value':'1'}],'next':'p2'}"),
                 json("{'properties':[],'next':'p3'}"),

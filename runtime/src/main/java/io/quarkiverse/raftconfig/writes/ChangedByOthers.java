@@ -18,7 +18,8 @@ public final class ChangedByOthers extends RuntimeException {
     }
 
     static ChangedByOthers of(List<ImportDrift> drift) {
-        return CodedExceptions.create(ReasonCode.DRIFT.of(PropertyName.shortened(drift, ImportDrift::name)),
+        List<String> names = drift.stream().map(ImportDrift::name).distinct().toList();
+        return CodedExceptions.create(ReasonCode.DRIFT.of(PropertyName.shortened(names, name -> name)),
                 message -> new ChangedByOthers(message, drift));
     }
 

@@ -45,6 +45,11 @@ final class CheckRequests {
         return of(topic(write, context), ApprovalWrite.proposalOf(write), write, context, isSecret);
     }
 
+    /** Asks only how they use the names, so that none rejects a value. */
+    static CheckRequest ofUsage(Write write, WriteContext context, Predicate<String> isSecret) {
+        return of(CheckRequest.Topic.USAGE, 0, write, context, isSecret);
+    }
+
     /** Asks whether they could start, with no exception for a return to an earlier state. */
     static CheckRequest ofStart(Write write, WriteContext context, Predicate<String> isSecret) {
         return of(CheckRequest.Topic.NEXT_START, 0, write, context, isSecret);

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
@@ -59,14 +61,29 @@ public final class DriftSearch {
         ImportSource source = write.importSafeguards().source();
         List<ImportDrift> drift = source == null ? List.of()
                 : new DriftSearch(new ImportSourceMarks(source, context.visible(), context.encryption().names()))
-                        .overwrittenBy(write.transaction().changes());
+                        .overwrittenBy(write.transaction().changes(), write.importSafeguards().overrides());
+        reject(drift);
+    }
+
+    /** {@link WriteRule#OVERRIDES}. */
+    static void checkOverrides(Write write, CombinedCheckResults checkResults) {
+        if (write.importSafeguards().keepsOverrides()) {
+            reject(ImportDrift.overridesIn(checkResults, write.transaction().changes()));
+        }
+    }
+
+    private static void reject(List<ImportDrift> drift) {
         if (!drift.isEmpty()) {
             throw ChangedByOthers.of(drift);
         }
     }
 
-    /** Sorted by name. */
-    public List<ImportDrift> overwrittenBy(List<Change> changes) {
+    /**
+     * Sorted by name.
+     *
+     * @param overrides in the deployments of applications, also of other names
+     */
+    public List<ImportDrift> overwrittenBy(List<Change> changes, List<ImportDrift> overrides) {
         List<ImportDrift> found = new ArrayList<>();
         List<String> absent = new ArrayList<>();
         for (Change change : changes) {
@@ -88,6 +105,8 @@ public final class DriftSearch {
             }
         }
         found.addAll(removed(absent));
+        Set<String> changed = changes.stream().map(Change::name).collect(Collectors.toSet());
+        overrides.stream().filter(it -> changed.contains(it.name())).forEach(found::add);
         found.sort(Comparator.comparing(ImportDrift::name));
         return found;
     }

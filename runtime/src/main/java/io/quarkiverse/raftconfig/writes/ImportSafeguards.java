@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.writes;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param removalsMax how many properties it may remove
  * @param rejectsUnused whether the application must use each name that gets a new value
  * @param source rejects the import if it overwrites changes that are not from this source; null allows that
+ * @param keepsOverrides whether it must not replace a value that somebody has overridden for a deployment
+ * @param overrides of that kind that are known before the write, so that one rejection lists all drift
  */
-public record ImportSafeguards(long removalsMax, boolean rejectsUnused, @Nullable ImportSource source) {
-    public static final ImportSafeguards NONE = new ImportSafeguards(Long.MAX_VALUE, false, null);
+public record ImportSafeguards(long removalsMax, boolean rejectsUnused, @Nullable ImportSource source, boolean keepsOverrides,
+        List<ImportDrift> overrides) {
+    public static final ImportSafeguards NONE = new ImportSafeguards(Long.MAX_VALUE, false, null, false, List.of());
+
+    public ImportSafeguards knowing(List<ImportDrift> found) {
+        return new ImportSafeguards(removalsMax, rejectsUnused, source, keepsOverrides, found);
+    }
 }

@@ -9,6 +9,7 @@ import static io.quarkiverse.raftconfig.writes.WriteRule.KNOWN_NAMES;
 import static io.quarkiverse.raftconfig.writes.WriteRule.NEW_VALUES;
 import static io.quarkiverse.raftconfig.writes.WriteRule.NEXT_START;
 import static io.quarkiverse.raftconfig.writes.WriteRule.OTHER_APPLICATIONS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.OVERRIDES;
 import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
 import static io.quarkiverse.raftconfig.writes.WriteRule.READABLE_SECRETS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.REMOVALS;
@@ -23,7 +24,8 @@ public final class ImportWrite extends ListedChangesWrite {
 
     private ImportWrite() {
         super(WritePolicy.of(REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, IF_MATCH, PROPOSABLE, SIZE, NEW_VALUES, CONDITIONS,
-                DRIFT, REMOVALS, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS, CHECKED));
+                DRIFT, REMOVALS, NEXT_START, OTHER_APPLICATIONS, OVERRIDES, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS,
+                CHECKED));
     }
 
     /** The store already has what the file has. */

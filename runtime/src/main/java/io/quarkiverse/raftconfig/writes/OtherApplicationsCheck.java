@@ -57,6 +57,15 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
                 .onFailure(Refused.class).recoverWithItem(refused -> CodedExceptions.violationsOf(refused));
     }
 
+    /** What {@link WriteRule#OVERRIDES} would find. It leaves at least half of the time to the write itself. */
+    Uni<List<ImportDrift>> overrides(Write write, WriteContext context) {
+        return Uni.createFrom()
+                .completionStage(() -> nodeClient.askingOthers(
+                        () -> CheckRequests.ofUsage(write, context, context.secretsIn(write)), false, true,
+                        nodeClient.deadline(write.timeout().dividedBy(2))))
+                .map(checkResults -> ImportDrift.overridesIn(checkResults, write.transaction().changes()));
+    }
+
     private CompletableFuture<CombinedCheckResults> checkResults(Write write, WriteContext context, Deadline deadline) {
         return CheckRequests.hidingOtherApplications(write,
                 nodeClient.askingOthers(() -> CheckRequests.of(write, context, context.secretsIn(write)),

@@ -9,6 +9,7 @@ import static io.quarkiverse.raftconfig.writes.WriteRule.KNOWN_NAMES;
 import static io.quarkiverse.raftconfig.writes.WriteRule.NAMES;
 import static io.quarkiverse.raftconfig.writes.WriteRule.NEXT_START;
 import static io.quarkiverse.raftconfig.writes.WriteRule.OTHER_APPLICATIONS;
+import static io.quarkiverse.raftconfig.writes.WriteRule.OVERRIDES;
 import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
 import static io.quarkiverse.raftconfig.writes.WriteRule.REMOVALS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.REQUIRED_TRIAL;
@@ -36,7 +37,7 @@ record WritePolicy(List<WriteRule> overHttp, List<WriteRule> inProcess) {
             CHECKED);
     /** The application's own code may write what people may not. */
     private static final Set<WriteRule> ONLY_OVER_HTTP = EnumSet.of(KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS,
-            REVEALABLE, DRIFT, REMOVALS, KNOWN_NAMES, USED_NAMES);
+            REVEALABLE, DRIFT, REMOVALS, OVERRIDES, KNOWN_NAMES, USED_NAMES);
 
     static WritePolicy of(WriteRule... rules) {
         return new WritePolicy(List.of(rules), Stream.of(rules).filter(it -> !ONLY_OVER_HTTP.contains(it)).toList());

@@ -42,6 +42,8 @@ enum WriteRule {
     /** The other applications can use the new values, and could still start (ADR 0091). */
     OTHER_APPLICATIONS(Stage.AFTER_READ),
 
+    /** It replaces no override in the deployment of another application, if its {@link ImportSafeguards} demand that. */
+    OVERRIDES(Stage.AFTER_CHECK_RESULTS),
     /** Another application with a name knows its own names that get new values. */
     KNOWN_NAMES(Stage.AFTER_CHECK_RESULTS),
     /** An application uses each name that gets a new value, if its {@link ImportSafeguards} demand that. */

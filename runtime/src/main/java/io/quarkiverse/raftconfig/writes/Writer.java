@@ -116,6 +116,11 @@ public final class Writer {
         return applications.problems(write, reader.local());
     }
 
+    /** As {@link OtherApplicationsCheck#overrides}, by the state of this node. */
+    public Uni<List<ImportDrift>> overridesOfOtherApplications(Write write) {
+        return applications.overrides(write, reader.local());
+    }
+
     /** Ends the trials in progress, because the node is stopping. */
     public void endTrials() {
         trials.endAll();

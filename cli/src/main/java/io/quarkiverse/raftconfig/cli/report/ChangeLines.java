@@ -19,6 +19,10 @@ public final class ChangeLines {
     private static String difference(Json change) {
         String name = change.text("name");
         String value = ValueFormat.quoted(change, "value");
+        List<Json> replaced = change.list("replaces");
+        if (!replaced.isEmpty()) {
+            return "~ " + name + ": " + deployed(replaced.get(0)) + " -> " + value;
+        }
         return switch (change.text("type")) {
             case "NEW" -> "+ " + name + ": " + value;
             case "REMOVE" -> "- " + name + ": " + ValueFormat.quoted(change, "old");
@@ -26,6 +30,10 @@ public final class ChangeLines {
             default -> change.has("removed") ? "- " + name
                     : (change.text("version").equals("1") ? "+ " : "~ ") + name + ": " + value;
         };
+    }
+
+    private static String deployed(Json replaced) {
+        return replaced.has("masked") ? "(hidden)" : ValueFormat.quoted(replaced.text("value"));
     }
 
     private static List<String> notes(Json change) {
@@ -37,6 +45,9 @@ public final class ChangeLines {
         if (users.size() > 1) {
             notes.add("used by " + String.join(" and ", users));
         }
+        List<Json> replaced = change.list("replaces");
+        replaced.forEach(it -> notes.add(replaced.size() == 1 ? "replaces the value from " + it.text("source")
+                : "replaces " + deployed(it) + " from " + it.text("source") + " in " + it.text("application")));
         if (change.has("shadowedBy")) {
             Json winner = change.at("shadowedBy");
             notes.add("overridden by " + winner.text(winner.text("source").equals("raft-config") ? "name" : "source"));
@@ -90,6 +101,8 @@ public final class ChangeLines {
             case "WRITTEN" -> " was written" + who + " at " + at + why;
             case "REMOVED" -> " was removed" + who + " at " + at + why;
             case "PLANNED" -> " has a change for " + at + ", planned" + who + why;
+            case "OVERRIDDEN" ->
+                " is overridden by " + drift.text("source") + " in the deployment of " + drift.text("application");
             default -> " is new, or was removed in a revision that the history no longer has";
         };
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,6 +41,11 @@ public final class ConfigCallFinder {
             "io/smallrye/config/SmallRyeConfig");
     private static final Set<String> LISTINGS = Set.of("getPropertyNames", "getMapKeys", "getMapIndexedKeys",
             "getIndexedProperties", "getIndexedPropertiesIndexes");
+    /** The start of each method that reads a map, and so lists the names below a prefix. */
+    private static final Pattern MAP_LOOKUP = Pattern
+            .compile("get(Optional)?Values\\(Ljava/lang/String;(L[\\w/]+/(Class|Converter);){2}");
+    /** The provider of flags and the ready-made store list names only to find those that are declared. */
+    private static final Pattern OWN_CLASS = Pattern.compile("io\\.quarkiverse\\.raftconfig\\.(openfeature|server)\\..*");
 
     /** The owner of the texts in the code. No class has this name. */
     private static final String TEXT = "\"";
@@ -94,6 +100,20 @@ public final class ConfigCallFinder {
     /** Whether the creation of {@code bean} lists the names of the configuration. */
     boolean listsNames(BeanInfo bean) {
         return reaches(createdWith(bean).flatMap(this::creation).map(Method::of), LISTINGS);
+    }
+
+    /** The indexed classes that list the names of the configuration, except those of the platform and of this extension. */
+    public List<String> classesThatListNames() {
+        return CONFIGS.stream().flatMap(config -> index.getKnownUsers(config.replace('/', '.')).stream())
+                .filter(type -> !ReloadableClassCheck.isLibrary(type) && !OWN_CLASS.matcher(type.name().toString()).matches())
+                .filter(type -> calls.computeIfAbsent(type.name().toString('/'), this::read).values().stream()
+                        .flatMap(List::stream).anyMatch(ConfigCallFinder::isListing))
+                .map(type -> type.name().toString()).distinct().toList();
+    }
+
+    private static boolean isListing(Method method) {
+        return CONFIGS.contains(method.owner)
+                && (LISTINGS.contains(method.name) || MAP_LOOKUP.matcher(method.name + method.descriptor).lookingAt());
     }
 
     /** Whether a method has the class literal of {@code mapping}, and gets the instance of the start from the configuration. */

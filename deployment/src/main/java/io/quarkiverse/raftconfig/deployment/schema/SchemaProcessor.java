@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.spi.ConfigSource;
@@ -22,6 +23,7 @@ import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
 import io.quarkiverse.raftconfig.runtime.schema.MappingRoot;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.SchemaTextFormat;
+import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
@@ -99,10 +101,18 @@ public final class SchemaProcessor {
         platform.libraries().forEach(declarations::add);
         declarations.addAll(platform.opened(config.open().orElse(List.of())));
         roots.removeIf(it -> (it.prefix() + ".").startsWith(PLATFORM));
+        List<PropertyDeclaration> withListings = Stream.concat(declarations.stream(), listings(index.getIndex())).toList();
         resources.produce(new GeneratedResourceBuildItem(SchemaTextFormat.RESOURCE,
-                SchemaTextFormat.write(roots, declarations).getBytes(StandardCharsets.UTF_8)));
+                SchemaTextFormat.write(roots, withListings).getBytes(StandardCharsets.UTF_8)));
         images.produce(new NativeImageResourceBuildItem(SchemaTextFormat.RESOURCE));
         return new SchemaBuildItem(roots, declarations);
+    }
+
+    /** SmallRye Config caches the names, so nothing sees at run time who lists them. */
+    private static Stream<PropertyDeclaration> listings(IndexView index) {
+        return new ConfigCallFinder(index).classesThatListNames().stream()
+                .map(type -> new PropertyDeclaration("*", ValueType.of(String.class), true, false, type, "", false, null,
+                        List.of()).with(DeclarationTrait.LISTING));
     }
 
     private static List<PropertyDeclaration> declarationsOf(ConfigMappingBuildItem mapping, ValidationPhaseBuildItem beans,

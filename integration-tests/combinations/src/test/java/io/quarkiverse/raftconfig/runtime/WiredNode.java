@@ -84,6 +84,7 @@ import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.client.UniConfigStore;
 import io.smallrye.config.ConfigValidator;
+import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
@@ -114,9 +115,19 @@ public final class WiredNode {
      * @param tried {@code names.trial}
      * @param approved {@code names.approval}
      * @param protectedNames {@code names.protected}; null for the default
+     * @param mounted the {@code config/application.properties} beside it
      */
     public record Deployment(String name, List<PropertyDeclaration> declared, Map<String, String> defaults, List<String> tried,
-            List<String> approved, @Nullable List<String> protectedNames) {
+            List<String> approved, @Nullable List<String> protectedNames, Map<String, String> mounted) {
+
+        public Deployment(String name, List<PropertyDeclaration> declared, Map<String, String> defaults, List<String> tried,
+                List<String> approved, @Nullable List<String> protectedNames) {
+            this(name, declared, defaults, tried, approved, protectedNames, Map.of());
+        }
+
+        public Deployment mounting(Map<String, String> file) {
+            return new Deployment(name, declared, defaults, tried, approved, protectedNames, file);
+        }
     }
 
     public WiredNode(Node node, NodeEventLoop loop, Deployment deployment) {
@@ -137,7 +148,8 @@ public final class WiredNode {
                 loop::execute);
         ConfigReadTracker reads = new ConfigReadTracker();
         config = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile(PROFILE + "," + deployment.name())
-                .withSources(source)
+                .withSources(source,
+                        new PropertiesConfigSource(deployment.mounted(), "file:/work/config/application.properties", 260))
                 .withInterceptors(reads).withDefaultValues(deployment.defaults()).build();
         ClassLoader application = getClass().getClassLoader();
         DeclaredValueValidator values = new DeclaredValueValidator(schema, config, ConfigBuilderSettings.PLAIN, VALIDATOR,

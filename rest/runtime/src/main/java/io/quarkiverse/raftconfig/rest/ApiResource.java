@@ -45,6 +45,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkiverse.raftconfig.rest.imports.ImportTextReport;
+import io.quarkiverse.raftconfig.rest.imports.OverrideSearch;
 import io.quarkiverse.raftconfig.rest.imports.PropertyFiles;
 import io.quarkiverse.raftconfig.rest.properties.BackupOperations;
 import io.quarkiverse.raftconfig.rest.properties.HistoryReads;
@@ -102,7 +103,7 @@ public class ApiResource {
             ExtensionVersion version,
             TokenSettings tokenSettings) {
         OverrideResolver overrideResolver = usageReporter.overrideResolver();
-        WriteResponses writeResponses = new WriteResponses(node, client, usageReporter, build);
+        WriteResponses writeResponses = new WriteResponses(node, client, usageReporter, build, settings.otherValues());
         this.limits = node.limits();
         this.runner = new OperationRunner(responses);
         this.reads = new PropertyReads(client);
@@ -113,6 +114,7 @@ public class ApiResource {
         this.proposals = new ProposalOperations(responses, writeResponses, client, node, retirement::requireStopped);
         this.history = new HistoryReads(responses, client, node);
         this.files = new PropertyFiles(responses, writeResponses, client, overrideResolver, usageReporter.usageAnalyzer(),
+                new OverrideSearch(client, usageReporter, build),
                 () -> node instanceof MemberNode member ? member.applications().builds() : List.of(build));
         this.watches = new WatchReads(responses, client, intervals);
         this.spring = new SpringReads(responses, client, overrideResolver);

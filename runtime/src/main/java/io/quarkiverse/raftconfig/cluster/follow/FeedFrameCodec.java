@@ -38,6 +38,8 @@ public final class FeedFrameCodec {
     private static final int WITH_DEPLOYED = 4;
     /** Of an answer with the codes of its problems, and the types of its declarations as data. */
     private static final int WITH_CODES = 5;
+    /** Of an answer with the deployed values that a write replaces. */
+    private static final int WITH_REPLACED = 6;
     /** A node of an earlier version announces so many builds besides its own, and leaves out the others without a sign. */
     private static final int FORMER_BUILDS_MAX = 31;
     private static final long TIMEOUT_MILLIS_MAX = 86_400_000;
@@ -230,6 +232,8 @@ public final class FeedFrameCodec {
             return awaited.stale().isEmpty() ? 1 : EXTENDED;
         } else if (response instanceof FeedResponse.Failed failed) {
             return failed.violations().isEmpty() ? 1 : EXTENDED;
+        } else if (response instanceof FeedResponse.Checked checked && !checked.checkResult().replaced().isEmpty()) {
+            return WITH_REPLACED;
         } else if (response instanceof FeedResponse.Checked checked && hasCodes(checked)) {
             return WITH_CODES;
         } else if (response instanceof FeedResponse.Checked checked && deployedIn(checked) != null) {
@@ -281,6 +285,9 @@ public final class FeedFrameCodec {
                 ApplicationCodec.writeValueTypes(out.flag(description.deployed() != null), description);
             }
         }
+        if (version >= WITH_REPLACED) {
+            ApplicationCodec.writeReplaced(out, checked.checkResult());
+        }
     }
 
     private static boolean hasCodes(FeedResponse.Checked checked) {
@@ -312,6 +319,9 @@ public final class FeedFrameCodec {
                 boolean hasDeployed = in.flag();
                 description = ApplicationCodec.withValueTypes(in, hasDeployed ? description : description.with(null));
             }
+        }
+        if (version >= WITH_REPLACED) {
+            checkResult = ApplicationCodec.withReplaced(in, checkResult);
         }
         return new FeedResponse.Checked(problems, checkResult, description);
     }

@@ -5,13 +5,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
 import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
 import io.quarkiverse.raftconfig.cluster.ask.model.PropertyUsage;
+import io.quarkiverse.raftconfig.cluster.ask.model.ReplacedValue;
 import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
@@ -24,6 +28,7 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
+import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.NextStartRule;
 
@@ -132,18 +137,29 @@ public record CheckRequestEvaluator(CheckRequest checkRequest, LocalValueChecks 
         SortedMap<String, PropertyCheckResult> propertyResults = new TreeMap<>();
         for (List<Change> branch : List.of(checkRequest.otherwise(), checkRequest.changes())) {
             HypotheticalState after = usageReporter.outdatedValueFinder().after(visible(branch));
-            branch.stream().map(Change::name).filter(this::isActive)
-                    .forEach(name -> propertyResults.put(name, propertyResult(name, after, List.of())));
+            Function<String, @Nullable ReplacedValue> replaced = replacedIn(after);
+            branch.stream().map(Change::name).filter(this::isActive).forEach(
+                    name -> propertyResults.put(name, propertyResult(name, after, List.of()).replacing(replaced.apply(name))));
         }
         return propertyResults;
     }
 
-    /** How the application uses each name now. */
+    /** By name, the deployed value that the application no longer gets in {@code after}. */
+    private Function<String, @Nullable ReplacedValue> replacedIn(HypotheticalState after) {
+        ReplacedValueFinder finder = new ReplacedValueFinder(usageReporter,
+                usageReporter.outdatedValueFinder().after(List.of()), after,
+                showsDeployed ? ReplacedValueFinder.Shown.PACKAGED : ReplacedValueFinder.Shown.NONE);
+        return name -> finder.replacedBy(name, checkRequest.secrets().contains(name));
+    }
+
+    /** How the application uses each name now, and what a new value would replace. */
     SortedMap<String, PropertyCheckResult> resultsNow(List<RejectedValues> rejections) {
         SortedMap<String, PropertyCheckResult> propertyResults = new TreeMap<>();
         HypotheticalState stored = usageReporter.outdatedValueFinder().after(List.of());
-        checkRequest.names().filter(this::isActive)
-                .forEach(name -> propertyResults.put(name, propertyResult(name, stored, rejections)));
+        Function<String, @Nullable ReplacedValue> replaced = replacedIn(
+                usageReporter.outdatedValueFinder().after(visible(checkRequest.changes())));
+        checkRequest.names().filter(this::isActive).forEach(
+                name -> propertyResults.put(name, propertyResult(name, stored, rejections).replacing(replaced.apply(name))));
         return propertyResults;
     }
 

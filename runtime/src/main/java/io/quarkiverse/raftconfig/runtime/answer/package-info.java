@@ -7,7 +7,7 @@
  * <li>{@link LocalValueChecks} says which values the application can use, also for the writes of this node;
  * <li>{@link TrialHealthMonitor} checks its health during a trial.
  * </ul>
- * Members and followers answer with the same code. No answer has the value of a property.
+ * Members and followers answer with the same code. No answer has a stored value.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.runtime.answer;

@@ -35,5 +35,7 @@ public enum DeclarationTrait {
     /** Its converter checks flags, also those of other applications. It declares no property. */
     FLAG_CHECK,
     /** Its name is the beginning of the names that an extension passes to its library. It declares no property. */
-    LIBRARY
+    LIBRARY,
+    /** Its class lists the names of the configuration, and may read any of them. It declares no property. */
+    LISTING
 }

@@ -54,6 +54,7 @@ public final class Schema {
     private final boolean declaresSecrets;
     private final boolean declaresSettings;
     private final boolean opensSettings;
+    private final boolean listsNames;
     /** The beginnings of the names that extensions pass to their libraries. */
     private final List<String> libraries;
     /** Those below {@code quarkus} that are the application's own, and not of an extension. */
@@ -65,8 +66,10 @@ public final class Schema {
 
     Schema(String text, List<MappingRoot> roots, List<PropertyDeclaration> all) {
         List<PropertyDeclaration> declarations = all.stream()
-                .filter(it -> !it.has(DeclarationTrait.LIBRARY) && !it.has(DeclarationTrait.FLAG_CHECK))
+                .filter(it -> !it.has(DeclarationTrait.LIBRARY) && !it.has(DeclarationTrait.FLAG_CHECK)
+                        && !it.has(DeclarationTrait.LISTING))
                 .toList();
+        this.listsNames = all.stream().anyMatch(it -> it.has(DeclarationTrait.LISTING));
         this.flagCheck = all.stream().filter(it -> it.has(DeclarationTrait.FLAG_CHECK)).findFirst().orElse(null);
         this.libraries = all.stream().filter(it -> it.has(DeclarationTrait.LIBRARY)).map(PropertyDeclaration::name).toList();
         this.opensSettings = all.stream().anyMatch(PropertyDeclaration::isBelowOpenedPrefix);
@@ -166,6 +169,11 @@ public final class Schema {
     /** Whether the build has {@link DeclarationTrait#SETTING}s, because of the setting {@code live}. */
     public boolean declaresSettings() {
         return declaresSettings;
+    }
+
+    /** Whether code of the application lists the names of its configuration, so that it may use any name. */
+    public boolean listsNames() {
+        return listsNames;
     }
 
     /** Whether Quarkus or a library may read {@code name}, although it is not declared. */

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.runtime.source;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -213,6 +214,26 @@ public final class OverrideResolver {
         }
     }
 
+    /**
+     * As {@link #value}, in {@code state}. The result may have another name of the same setting, or be the other form of the
+     * same list.
+     */
+    public @Nullable Value valueInAnyForm(HypotheticalState state, String plainName) {
+        return source.showing(state, () -> value(nameInUse(plainName)));
+    }
+
+    private String nameInUse(String plainName) {
+        String list = ParsedName.of(plainName).list();
+        String whole = list == null ? plainName : list;
+        Winner used = Stream.concat(Stream.of(whole), namesOfSetting.apply(whole).stream()).map(this::winner)
+                .filter(it -> it.source != null).max(Comparator.comparingInt(Winner::ordinal)).orElse(null);
+        Winner element = source.syntax().singles().test(whole) ? null : highestElement(whole);
+        if (element != null && (used == null || element.ordinal >= used.ordinal)) {
+            return list == null ? ParsedName.of(element.name).withoutProfile() : plainName;
+        }
+        return used == null ? plainName : ParsedName.of(used.name).withoutProfile();
+    }
+
     /** The names that the config sources of the application list. */
     public Stream<String> names() {
         return StreamSupport.stream(config.getPropertyNames().spliterator(), false);
@@ -252,7 +273,26 @@ public final class OverrideResolver {
 
     private Winner winner(String plainName) {
         // No value is looked at: neither expressions nor locked secrets matter.
-        return winner(SecretKeys.doUnlocked(() -> raw(plainName)));
+        ConfigValue value = SecretKeys.doUnlocked(() -> raw(plainName));
+        Winner winner = winner(value);
+        for (ConfigSource origin : config.getConfigSources()) {
+            if (origin.getName().equals(winner.source) && !has(origin, winner.name)) {
+                return new Winner(nameIn(origin, plainName, value), winner.source, winner.ordinal);
+            }
+        }
+        return winner;
+    }
+
+    /**
+     * The name under which {@code origin} has {@code value}. An interceptor that relocates a name or falls back to another one
+     * returns the value under the name that it prefers, such as {@code quarkus.messaging.*} for {@code mp.messaging.*}.
+     */
+    private String nameIn(ConfigSource origin, String plainName, ConfigValue value) {
+        String profile = value.getProfile();
+        return Stream.concat(Stream.of(plainName), source.lookups(() -> raw(plainName)).stream().sorted())
+                .map(name -> profile == null ? name : ParsedName.withProfile(profile, name))
+                .filter(name -> has(origin, name) && Objects.equals(origin.getValue(name), value.getValue())).findFirst()
+                .orElse(value.getNameProfiled());
     }
 
     private ConfigValue raw(String plainName) {

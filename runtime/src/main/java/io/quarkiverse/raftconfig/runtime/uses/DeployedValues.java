@@ -22,7 +22,7 @@ public record DeployedValues(UsageReporter usageReporter) {
     /** {@code application.properties} in the application has 250, and a file beside it 260. Above are environment variables. */
     private static final int ENVIRONMENT_ORDINAL = 260;
     private static final String LOG_LEVEL = "quarkus.log.level";
-    private static final String DEFAULTS = "DefaultValuesConfigSource";
+    static final String DEFAULTS = "DefaultValuesConfigSource";
 
     /**
      * The declared names, and those of the elements of declared lists and maps, some twice. If the prefix is an element, also
@@ -63,7 +63,7 @@ public record DeployedValues(UsageReporter usageReporter) {
                 || (isOfEnvironment(value) && !environment);
     }
 
-    private static boolean isOfEnvironment(OverrideResolver.Value value) {
+    static boolean isOfEnvironment(OverrideResolver.Value value) {
         String source = String.valueOf(value.winner().source());
         // CONFIG_ORDINAL can give them a lower one.
         return value.winner().ordinal() >= ENVIRONMENT_ORDINAL || source.startsWith(EnvConfigSource.NAME)

@@ -79,7 +79,13 @@ public final class PropertyUsageAnalyzer {
         dependents.refresh();
         List<PropertyReader> found = readersOf(name);
         // Code that asks for new values still gets them, but the change is complete only after a restart.
-        return isHeld(found) ? ChangeEffect.RESTART : orRestartIfUnknown(earliest(found, false));
+        ChangeEffect effect = isHeld(found) ? ChangeEffect.RESTART : orRestartIfUnknown(earliest(found, false));
+        return effect == ChangeEffect.UNUSED && mayBeListed(name) ? ChangeEffect.UNKNOWN : effect;
+    }
+
+    /** Whether code may find {@code name} by listing the names. Those that a mapping lacks are not listed. Never blocks. */
+    private boolean mayBeListed(String name) {
+        return schema.listsNames() && !names.isProtected(name) && schema.notMappedBy(name).isEmpty();
     }
 
     /** When {@code place} sees a new value. For a held name that is a restart, even if the place asks for it. May block. */
@@ -124,7 +130,7 @@ public final class PropertyUsageAnalyzer {
     /** Whether {@code name} only counts as used because the application has read more names than are recorded. May block. */
     public boolean isUseUnknown(String name) {
         dependents.refresh();
-        return tracker.haveOverflowed() && earliestOnAnyInstance(name) == ChangeEffect.UNUSED;
+        return tracker.haveOverflowed() && earliestOnAnyInstance(name) == ChangeEffect.UNUSED && !mayBeListed(name);
     }
 
     /** The places that never get a stored value of {@code name}, because they are created before the node starts. */

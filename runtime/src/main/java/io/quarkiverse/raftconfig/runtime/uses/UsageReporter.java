@@ -42,7 +42,7 @@ public record UsageReporter(Schema schema, PropertyUsageAnalyzer usageAnalyzer, 
     private PropertyUsage of(String name, List<String> keptBy, PropertyUsage.@Nullable Shadow shadow) {
         ChangeEffect effect = usageAnalyzer.effect(name);
         return new PropertyUsage(effect, keptBy, List.copyOf(usageAnalyzer.ignoredBy(name)),
-                effect == ChangeEffect.UNUSED ? usageAnalyzer.nearest(name) : null,
+                effect == ChangeEffect.UNUSED || effect == ChangeEffect.UNKNOWN ? usageAnalyzer.nearest(name) : null,
                 shadow);
     }
 

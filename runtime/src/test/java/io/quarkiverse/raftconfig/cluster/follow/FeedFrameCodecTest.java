@@ -33,6 +33,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
 import io.quarkiverse.raftconfig.cluster.ask.model.PropertyUsage;
+import io.quarkiverse.raftconfig.cluster.ask.model.ReplacedValue;
 import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
 import io.quarkiverse.raftconfig.cluster.ask.model.StaleReader;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -213,10 +214,16 @@ class FeedFrameCodecTest {
 
     private static Map<FeedFrame, String> goldenOfSingleInstances() {
         ApplicationBuild build = new ApplicationBuild("a", "bc");
-        CheckResult checkResult = new CheckResult(true, new TreeMap<>(
-                Map.of("x", new PropertyCheckResult(PropertyUsage.UNUSED.withRemaining(List.of("y")), false, null, null, false,
-                        List.of()))));
+        PropertyCheckResult listed = new PropertyCheckResult(PropertyUsage.of(ChangeEffect.UNKNOWN).withRemaining(List.of("y")),
+                false, null, null, false, List.of());
+        CheckResult checkResult = new CheckResult(true, new TreeMap<>(Map.of("x", listed)));
+        CheckResult replacing = new CheckResult(true,
+                new TreeMap<>(Map.of("x", listed.replacing(new ReplacedValue("1", "s", true)))));
         Map<FeedFrame, String> golden = new LinkedHashMap<>();
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(), replacing, null)),
+                "00 06 08 00000052 0000000000000008 05 00000000 "
+                        + "01 00000001 00000001 78 02 00000000 00000000 00 00 00 00 00 00 00000000 00 "
+                        + "00000001 00000001 78 00000001 00000001 79 00000001 00000001 78 01 00000001 31 00000001 73 01");
         golden.put(
                 new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(), CheckResult.NONE,
                         new SchemaDescription(List.of(), List.of(),

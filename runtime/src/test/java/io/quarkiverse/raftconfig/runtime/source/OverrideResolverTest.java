@@ -18,7 +18,9 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
 import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.FallbackConfigSourceInterceptor;
 import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.RelocateConfigSourceInterceptor;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
@@ -90,6 +92,34 @@ class OverrideResolverTest {
         assertThat(overrideResolver(file, other).tie()).isNull();
     }
 
+    @Test
+    void aValueThatAnInterceptorRenamesKeepsItsName() {
+        // given two names that stand for each other, as in the extension for messaging
+        write("mp.topic");
+
+        // then the stored one is not overridden by the other, whichever the application asks for
+        assertThat(overrideResolver().winner("mp.topic", "mp.topic").name()).isEqualTo("mp.topic");
+        assertThat(overrideResolver().winner("mp.topic", "quarkus.topic").name()).isEqualTo("mp.topic");
+
+        // but it is overridden by the name that a higher source really has
+        for (String name : List.of("mp.topic", "quarkus.topic")) {
+            ConfigSource higher = new PropertiesConfigSource(Map.of(name, "x"), "higher", 300);
+            assertThat(overrideResolver(higher).winner("mp.topic", "mp.topic"))
+                    .isEqualTo(new OverrideResolver.Winner(name, higher.getName(), 300));
+        }
+
+        // and by the preferred name, once that is stored
+        write("quarkus.topic");
+        assertThat(overrideResolver().winner("mp.topic", "mp.topic").name()).isEqualTo("quarkus.topic");
+    }
+
+    @Test
+    void aRenamedValueKeepsItsProfile() {
+        write("mp.topic", "%prod.mp.topic");
+
+        assertThat(overrideResolver().winner("%prod.mp.topic", "mp.topic").name()).isEqualTo("%prod.mp.topic");
+    }
+
     /** Of each name, once all are written in this order. */
     private List<String> winners(Map<String, String> file, Map<String, String> environment, String... names) {
         write(names);
@@ -114,7 +144,9 @@ class OverrideResolverTest {
                 new CollectionSyntax("map"::equals, name -> false, "single"::equals), 270, true,
                 Runnable::run);
         SmallRyeConfig config = new SmallRyeConfigBuilder()
-                .addDefaultInterceptors()
+                .addDefaultInterceptors().withProfile("prod")
+                .withInterceptors(new RelocateConfigSourceInterceptor(Map.of("mp.topic", "quarkus.topic")),
+                        new FallbackConfigSourceInterceptor(Map.of("quarkus.topic", "mp.topic")))
                 .withSources(others)
                 .withSources(source, source.lastValues())
                 .build();

@@ -154,6 +154,11 @@ final class Installation {
         return follow(deployment("orders", Integer.class, List.of(more)));
     }
 
+    /** @param file its {@code config/application.properties} */
+    WiredNode startOrdersMounting(Map<String, String> file) {
+        return follow(deployment("orders", Integer.class, List.of()).mounting(file));
+    }
+
     /** A third application, with the shared token. */
     WiredNode startBilling() {
         return follow(deployment("billing", Integer.class, List.of()));

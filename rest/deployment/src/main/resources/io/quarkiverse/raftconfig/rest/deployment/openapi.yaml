@@ -976,7 +976,7 @@ paths:
           in: query
           description: >-
             Only with `source`: what happens if the import would change properties that were last written, removed or planned by
-            somebody else. `reject` fails with 409, also in a dry run; `keep` imports the rest of the file; `overwrite` imports all.
+            somebody else, or that the deployment of a running application overrides. `reject` fails with 409, also in a dry run; `keep` imports the rest of the file; `overwrite` imports all.
             The response lists these properties in `drift`.
           schema: {type: string, enum: [reject, keep, overwrite], default: reject}
         - name: unused
@@ -2777,6 +2777,21 @@ components:
       properties:
         elements: {type: array, description: Up to 20 names., items: {type: string}}
         advice: {type: string, description: How to get rid of them.}
+    RaftConfigReplaces:
+      type: array
+      description: >-
+        In responses to writes of a new property, the different values that running applications use instead until then: from their
+        files, another config source or a default. Overrides come first. A secret always counts as different. Missing if there are none.
+        A follower reports only its own application.
+      items:
+        type: object
+        required: [application, value, source, override]
+        properties:
+          application: {type: string}
+          value: {type: [string, 'null'], description: '`null` if the caller may not see this deployed value.'}
+          masked: {type: boolean, description: '`true` if the value is left out, otherwise missing.'}
+          source: {type: string, description: 'The name of a file or of another config source, or `defaults`.'}
+          override: {type: boolean, description: 'Whether somebody has set it for this deployment, in front of the packaged files.'}
     RaftConfigHides:
       type: array
       description: In responses to writes of an own property, up to 20 shared ones that it hides from its application. Missing if there are none.
@@ -2924,11 +2939,12 @@ components:
           description: >-
             When the application uses a change: `live`, immediately; `restart`, after a restart; `unused`, as far as is known
             never, because nothing declares the name and this instance has seen no read of it, or because of `ignoredBy`; `unknown`,
-            an application that may read it has not answered. For a planned change, from its time on. Only in responses to writes and in effective properties. If only other applications use the name, the
+            an application that may read it has not answered, or its code lists names. For a planned change, from its time on. Only in responses to writes and in effective properties. If only other applications use the name, the
             response to a write has the soonest of their effects, and `keptBy`, `didYouMean` and `shadowedBy` come from that application.
         inactiveProfile: {$ref: '#/components/schemas/RaftConfigInactiveProfile'}
         didYouMean: {$ref: '#/components/schemas/RaftConfigDidYouMean'}
         keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
+        replaces: {$ref: '#/components/schemas/RaftConfigReplaces'}
         hides: {$ref: '#/components/schemas/RaftConfigHides'}
         remaining: {$ref: '#/components/schemas/RaftConfigRemaining'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
@@ -3244,6 +3260,7 @@ components:
         inactiveProfile: {$ref: '#/components/schemas/RaftConfigInactiveProfile'}
         didYouMean: {$ref: '#/components/schemas/RaftConfigDidYouMean'}
         keptBy: {$ref: '#/components/schemas/RaftConfigKeptBy'}
+        replaces: {$ref: '#/components/schemas/RaftConfigReplaces'}
         hides: {$ref: '#/components/schemas/RaftConfigHides'}
         remaining: {$ref: '#/components/schemas/RaftConfigRemaining'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
@@ -3391,8 +3408,12 @@ components:
           name: {type: string}
           kind:
             type: string
-            enum: [WRITTEN, REMOVED, PLANNED, UNKNOWN]
-            description: '`UNKNOWN` has no other fields: the name is new, or was removed in a revision that the history no longer has.'
+            enum: [WRITTEN, REMOVED, PLANNED, UNKNOWN, OVERRIDDEN]
+            description: >-
+              `UNKNOWN` has no other fields: the name is new, or was removed in a revision that the history no longer has. `OVERRIDDEN`
+              has only `application` and `source`: somebody has set another value for the deployment of that application.
+          application: {type: string}
+          source: {type: string, description: 'Of the override, such as `config/application.properties`.'}
           revision: {type: integer, format: int64}
           by: {type: string}
           at: {type: string, format: date-time, description: 'The time of the change; for a plan, when it is due.'}

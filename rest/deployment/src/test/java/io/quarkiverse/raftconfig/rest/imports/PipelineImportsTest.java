@@ -432,7 +432,7 @@ class PipelineImportsTest {
 
                         Changes:
                         + bank.nam: "a\\n```" (unused, did you mean bank.name?, needs a trial)
-                        + bank.name: "B" (after a restart)
+                        ~ bank.name: "First" -> "B" (after a restart, replaces the value from defaults)
                         ~ bank.timeout: "50" -> "60" (live, needs a trial)
                         ~ db.password: (secret) -> (secret) (unused)
                         + shop.limit: "1" (unused, needs approval)

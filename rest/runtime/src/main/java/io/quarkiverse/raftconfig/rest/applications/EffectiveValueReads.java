@@ -16,7 +16,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
@@ -150,7 +149,7 @@ public final class EffectiveValueReads {
         if (effective && addRejections(view, name, rejections)) {
             view.put("effective", false);
         }
-        if (view.has("ignoredBy") && usageAnalyzer.effect(name) == ChangeEffect.UNUSED) {
+        if (view.has("ignoredBy") && !usageReporter.of(name).isUsed()) {
             view.put("effective", false);
         }
         if (tried) {

@@ -99,6 +99,10 @@ public final class PropertyViews {
                 item.put("revision", author.revision()).put("by", author.by()).put("at", author.at().toString())
                         .put("comment", author.comment());
             }
+            ImportDrift.Deployment deployment = each.deployment();
+            if (deployment != null) {
+                item.put("application", deployment.application()).put("source", deployment.source());
+            }
         }
     }
 

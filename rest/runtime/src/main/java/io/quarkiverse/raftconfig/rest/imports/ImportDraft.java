@@ -40,16 +40,17 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
  * @param before the properties that the file was compared with
  * @param confirmed as in {@link ImportSourceMarks.Marked}
  * @param drift that the import keeps, skips or overwrites. The write finds any other drift, and is rejected
+ * @param overrides that the whole file would replace
  */
 record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff diff, List<Change> confirmed,
-        @Nullable String comment, List<ImportDrift> drift, List<String> missingSecrets) {
+        @Nullable String comment, List<ImportDrift> drift, List<ImportDrift> overrides, List<String> missingSecrets) {
 
     /**
      * @param revision of {@code state} that the file is based on
      * @param rejected by name, why another application rejects a change
      */
     static ImportDraft of(PropertyFiles.Import file, ClientVisibleState state, long revision, ConfigClient client,
-            PropertyUsageAnalyzer usageAnalyzer, Map<String, CodedReason> rejected) {
+            PropertyUsageAnalyzer usageAnalyzer, Map<String, CodedReason> rejected, List<ImportDrift> overrides) {
         ImportOptions options = file.options();
         WriteValidator validator = client.validator();
         // As in an export, so temporary values count as different only if the file changes what stays after them.
@@ -74,7 +75,8 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
             if (marks != null && !overwrites) {
                 // The caller can't change the others, and may have no right to read who has.
                 kept.addAll(new DriftSearch(marks).overwrittenBy(
-                        differences.stream().filter(it -> !file.request().caller().rights().needAdminFor(it.name())).toList()));
+                        differences.stream().filter(it -> !file.request().caller().rights().needAdminFor(it.name())).toList(),
+                        overrides));
             }
             return options.keepsDrift() ? kept.stream().map(ImportDrift::name).collect(Collectors.toSet()) : Set.of();
         });
@@ -83,7 +85,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), diff.changes(),
                 validator);
         if (marks == null) {
-            return new ImportDraft(file, table, diff, List.of(), file.request().comment(), List.of(), missing);
+            return new ImportDraft(file, table, diff, List.of(), file.request().comment(), List.of(), overrides, missing);
         }
         // An import also keeps the drift of a property that it skips, and the next import must find it again.
         Set<String> written = diff.changes().stream().map(Change::name).collect(Collectors.toSet());
@@ -91,13 +93,13 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         ImportSourceMarks.Marked marked = marks.mark(diff.changes(), sameValues(file, secrets, validator), kept,
                 file.request().comment());
         return new ImportDraft(file, table, diff, marked.confirmed(), marked.comment(),
-                overwrites ? new DriftSearch(marks).overwrittenBy(diff.changes()) : kept, missing);
+                overwrites ? new DriftSearch(marks).overwrittenBy(diff.changes(), overrides) : kept, overrides, missing);
     }
 
     /** For a repeated import without the properties from before, so that the whole file counts as different. */
     static ImportDraft ofWholeFile(PropertyFiles.Import file, ConfigTable empty, WriteValidator validator) {
         return new ImportDraft(file, empty, ImportDiff.of(file, empty, validator, change -> null, differences -> Set.of()),
-                List.of(), null, List.of(), List.of());
+                List.of(), null, List.of(), List.of(), List.of());
     }
 
     /** A dry run ignores that a change needs a trial, unless it is to show what is left out. */
@@ -122,7 +124,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         WriteRequest request = file.request();
         List<Change> all = Stream.concat(diff.changes().stream(), confirmed.stream()).toList();
         return request.write(ImportWrite.KIND, request.transaction(comment, all).expecting(before.revision()))
-                .withImportSafeguards(file.options().safeguards());
+                .withImportSafeguards(file.options().safeguards().knowing(overrides));
     }
 
     ObjectNode addTo(ObjectNode view) {

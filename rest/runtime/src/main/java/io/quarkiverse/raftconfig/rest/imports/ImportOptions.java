@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.imports;
 
+import java.util.List;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,8 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
             call.checks().addViolation("drift", "must be sent together with source");
         }
         ImportSafeguards safeguards = new ImportSafeguards(removalsMax(call), call.oneOf("unused", "reject") != null,
-                drift == null || drift.equals("reject") ? source : null);
+                drift == null || drift.equals("reject") ? source : null, source != null && !"overwrite".equals(drift),
+                List.of());
         return new ImportOptions("replace".equals(call.oneOf("mode", "merge", "replace")),
                 call.oneOf("skip", "refused") != null, application, prefix, isOfFlags, call.oneOf("secrets", "missing") != null,
                 call.oneOf("logLevels", "keep") != null, source, "keep".equals(drift), safeguards);

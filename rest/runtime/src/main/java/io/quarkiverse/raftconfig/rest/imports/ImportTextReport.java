@@ -96,8 +96,10 @@ public final class ImportTextReport {
         boolean isMasked = change.has("masked");
         String value = isMasked ? "(secret)" : quoted(change.path("value"));
         String old = isMasked || change.has("oldMasked") ? "(secret)" : quoted(change.path("old"));
+        List<JsonNode> replaced = change.path("replaces").valueStream().toList();
         String what = switch (change.path("type").asText()) {
-            case "NEW" -> "+ " + name + ": " + value;
+            case "NEW" -> replaced.isEmpty() ? "+ " + name + ": " + value
+                    : "~ " + name + ": " + deployed(replaced.get(0)) + " -> " + value;
             case "REMOVE" -> "- " + name + ": " + old;
             default -> "~ " + name + ": " + old + " -> " + value
                     + (!isMasked && old.equals(value) && value.endsWith("...") ? " differs after this" : "");
@@ -115,6 +117,11 @@ public final class ImportTextReport {
         List<String> users = change.path("usedBy").findValuesAsText("application").stream().distinct().toList();
         if (users.size() > 1) {
             notes.add("used by " + PropertyName.shortened(users, application -> application));
+        }
+        for (JsonNode each : replaced) {
+            String source = each.path("source").asText();
+            notes.add(replaced.size() == 1 ? "replaces the value from " + source
+                    : "replaces " + deployed(each) + " from " + source + " in " + each.path("application").asText());
         }
         if (change.has("shadowedBy")) {
             notes.add("overridden");
@@ -139,6 +146,10 @@ public final class ImportTextReport {
         return notes.isEmpty() ? what : what + " (" + String.join(", ", notes) + ")";
     }
 
+    private static String deployed(JsonNode replaced) {
+        return replaced.has("masked") ? "(hidden)" : quoted(replaced.path("value"));
+    }
+
     private static String drift(JsonNode drift) {
         String by = drift.path("by").asText();
         String at = drift.path("at").asText().replaceFirst("\\.\\d+", "");
@@ -148,6 +159,8 @@ public final class ImportTextReport {
             case "WRITTEN" -> " was written" + who + " at " + at + why;
             case "REMOVED" -> " was removed" + who + " at " + at + why;
             case "PLANNED" -> " has a change for " + at + ", planned" + who + why;
+            case "OVERRIDDEN" -> " is overridden by " + drift.path("source").asText() + " in the deployment of "
+                    + drift.path("application").asText();
             default -> " is new, or was removed in a revision that the history no longer has";
         };
     }

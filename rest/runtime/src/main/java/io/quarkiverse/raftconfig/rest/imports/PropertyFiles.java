@@ -63,6 +63,7 @@ import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.ImportDrift;
 import io.quarkiverse.raftconfig.writes.ImportWrite;
 import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.Write;
@@ -84,18 +85,20 @@ public final class PropertyFiles {
     private final NameRules names;
     private final OverrideResolver overrideResolver;
     private final PropertyUsageAnalyzer usageAnalyzer;
+    private final OverrideSearch overrideSearch;
     private final Supplier<Collection<ApplicationBuild>> builds;
 
     /** @param builds that run, as far as this node knows them */
     public PropertyFiles(Responses responses, WriteResponses writeResponses, ConfigClient client,
             OverrideResolver overrideResolver,
-            PropertyUsageAnalyzer usageAnalyzer, Supplier<Collection<ApplicationBuild>> builds) {
+            PropertyUsageAnalyzer usageAnalyzer, OverrideSearch overrideSearch, Supplier<Collection<ApplicationBuild>> builds) {
         this.responses = responses;
         this.writeResponses = writeResponses;
         this.client = client;
         this.names = client.validator().names();
         this.overrideResolver = overrideResolver;
         this.usageAnalyzer = usageAnalyzer;
+        this.overrideSearch = overrideSearch;
         this.builds = builds;
     }
 
@@ -287,7 +290,9 @@ public final class PropertyFiles {
         if (seen >= 0 && !state.reaches(seen)) {
             return repeated(file, request, state);
         }
-        return draft(file, state, seen < 0 ? state.revision() : seen, Map.of()).flatMap(this::write);
+        return overrideSearch.replacedBy(file, state)
+                .flatMap(overrides -> draft(file, state, seen < 0 ? state.revision() : seen, Map.of(), overrides))
+                .flatMap(this::write);
     }
 
     /**
@@ -296,11 +301,12 @@ public final class PropertyFiles {
      *
      * @param rejected the reasons so far, by name
      */
-    private Uni<ImportDraft> draft(Import file, ClientVisibleState state, long revision, Map<String, CodedReason> rejected) {
+    private Uni<ImportDraft> draft(Import file, ClientVisibleState state, long revision, Map<String, CodedReason> rejected,
+            List<ImportDrift> overrides) {
         WriteRequest request = file.request();
         ImportDraft draft = request.caller().auditRejection(
                 "import " + PropertyName.shortened(file.values().keySet(), name -> name), request.isDryRun(),
-                () -> ImportDraft.of(file, state, revision, client, usageAnalyzer, rejected));
+                () -> ImportDraft.of(file, state, revision, client, usageAnalyzer, rejected, overrides));
         boolean asks = file.options().application().application() != null
                 || draft.diff().changes().stream().anyMatch(it -> client.validator().needsConfirmation(it.name()));
         if (!file.options().skipsRefused() || !asks) {
@@ -309,7 +315,8 @@ public final class PropertyFiles {
         return client.writer().problemsOfOtherApplications(draft.write()).flatMap(problems -> {
             Map<String, CodedReason> more = draft.diff().causesOf(problems);
             more.putAll(rejected);
-            return more.size() == rejected.size() ? Uni.createFrom().item(draft) : draft(file, state, revision, more);
+            return more.size() == rejected.size() ? Uni.createFrom().item(draft)
+                    : draft(file, state, revision, more, overrides);
         });
     }
 

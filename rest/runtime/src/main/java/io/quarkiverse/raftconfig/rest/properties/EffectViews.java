@@ -32,6 +32,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
+import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 
@@ -42,7 +43,7 @@ import io.quarkiverse.raftconfig.writes.ApplicationChecks;
  * @param buildConstraints of all running builds
  */
 public record EffectViews(UsageReporter usageReporter, ApplicationChecks values, ApplicationBuild build,
-        Supplier<SortedMap<ApplicationBuild, BuildConstraints>> buildConstraints) {
+        Supplier<SortedMap<ApplicationBuild, BuildConstraints>> buildConstraints, ReplacedValueViews replacedValues) {
 
     private static final String HOW_TO_REPLACE = "The application merges the elements of the store with those that it was deployed "
             + "with. To replace a whole list, store it as one value with commas. Otherwise remove these elements from its file";
@@ -79,19 +80,25 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
         }
     }
 
-    /** @param written the properties of one write or dry run, by name; null for a removal */
-    OfWrite of(Map<String, @Nullable Property> written, CombinedCheckResults checkResults) {
-        return new OfWrite(written, checkResults);
+    /**
+     * @param written the properties of one write or dry run, by name; null for a removal
+     * @param existed the names among them that were stored before
+     */
+    OfWrite of(Map<String, @Nullable Property> written, Set<String> existed, CombinedCheckResults checkResults) {
+        return new OfWrite(written, existed, checkResults);
     }
 
     /** The effects of the changes of one write. They are the same for its dry run. Not thread-safe. */
     final class OfWrite {
         private final Map<String, @Nullable Property> written;
+        private final Set<String> existed;
         private final CombinedCheckResults checkResults;
         private @Nullable HypotheticalState after;
+        private @Nullable ReplacedValueFinder replacedHere;
 
-        private OfWrite(Map<String, @Nullable Property> written, CombinedCheckResults checkResults) {
+        private OfWrite(Map<String, @Nullable Property> written, Set<String> existed, CombinedCheckResults checkResults) {
             this.written = written;
+            this.existed = existed;
             this.checkResults = checkResults;
         }
 
@@ -116,12 +123,24 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
                 all.put(build, here);
             }
             if (view.path("effect").asText().equals(ChangeEffect.UNUSED.toString())
-                    && !checkResults.silentAbout(name).isEmpty()) {
-                view.put("effect", "unknown");
+                    && (all.values().stream().anyMatch(it -> it.effect() == ChangeEffect.UNKNOWN)
+                            || !checkResults.silentAbout(name).isEmpty())) {
+                view.put("effect", ChangeEffect.UNKNOWN.toString());
             }
             if (checkResults.byBuild() != null) {
                 addUsers(view.putArray("usedBy"), all);
             }
+        }
+
+        /** Adds the deployed values that {@code property} replaces. */
+        void addReplaced(ObjectNode view, Property property, Rights rights) {
+            if (replacedHere == null) {
+                // The write may have been made already. The values that it has overwritten don't matter.
+                HypotheticalState before = usageReporter.outdatedValueFinder().after(written.keySet().stream()
+                        .map(name -> new Change(name, existed.contains(name) ? UNKNOWN : null, Expectation.none())).toList());
+                replacedHere = replacedValues.finder(before, after(), rights);
+            }
+            replacedValues.add(view, property, replacedHere, checkResults, rights);
         }
 
         private PropertyUsage onAllInstances(ApplicationBuild of, String name, PropertyUsage ofOne) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response;
@@ -66,14 +67,17 @@ public final class WriteResponses {
     private final NameRules names;
     private final OverrideResolver overrideResolver;
 
-    public WriteResponses(Node node, ConfigClient client, UsageReporter usageReporter, ApplicationBuild build) {
+    /** @param showsDeployed the setting {@code console.other-values} */
+    public WriteResponses(Node node, ConfigClient client, UsageReporter usageReporter, ApplicationBuild build,
+            boolean showsDeployed) {
         this.node = node;
         this.client = client;
         this.validator = client.validator();
         this.names = validator.names();
         this.overrideResolver = usageReporter.overrideResolver();
         this.effects = new EffectViews(usageReporter, validator.values(), build,
-                () -> node instanceof MemberNode member ? member.buildConstraints() : Collections.emptySortedMap());
+                () -> node instanceof MemberNode member ? member.buildConstraints() : Collections.emptySortedMap(),
+                new ReplacedValueViews(node, usageReporter, build, showsDeployed));
         this.overridden = new OverriddenSharedValues(node, names);
         this.build = build;
     }
@@ -87,7 +91,26 @@ public final class WriteResponses {
     private EffectViews.OfWrite effectsOf(CompletedWrite completed) {
         Map<String, @Nullable Property> values = new HashMap<>();
         completed.applied().results().forEach(it -> values.put(it.name(), it.property()));
-        return effects.of(values, completed.checkResults());
+        return effects.of(values, completed.applied().results().stream().filter(WriteResponses::wasStored)
+                .map(Outcome.Result::name).collect(Collectors.toSet()), completed.checkResults());
+    }
+
+    /** The result of a plan always counts as existing. Its property has version 0 if it is not stored yet. */
+    private static boolean wasStored(Outcome.Result result) {
+        Property property = result.property();
+        return result.existed() && (property == null || property.version() > 0);
+    }
+
+    private EffectViews.OfWrite effectsOf(Collection<PropertyChange> changes, CombinedCheckResults checkResults) {
+        return effects.of(valuesAfter(changes),
+                changes.stream().filter(it -> it.before() != null).map(PropertyChange::name).collect(Collectors.toSet()),
+                checkResults);
+    }
+
+    private static Map<String, @Nullable Property> valuesAfter(Collection<PropertyChange> changes) {
+        Map<String, @Nullable Property> values = new HashMap<>();
+        changes.forEach(it -> values.put(it.name(), it.after()));
+        return values;
     }
 
     private ObjectNode result(WriteRequest request, Outcome.Result result, long revision, EffectViews.OfWrite write) {
@@ -104,7 +127,7 @@ public final class WriteResponses {
         ObjectNode view = withEffect(property == null ? PropertyViews.removal(result.name(), revision, result.existed())
                 : PropertyViews.property(property, names), result.name(), write, winner);
         if (property != null) {
-            addNotes(request, view, property, !result.existed(), write);
+            addNotes(request, view, property, !wasStored(result), write);
         }
         PlannedChange planned = state.planOf(result.name());
         if (planned != null && planned.revision() == revision) {
@@ -115,9 +138,7 @@ public final class WriteResponses {
 
     public void addChanges(WriteRequest request, ObjectNode view, Collection<PropertyChange> changes,
             CombinedCheckResults checkResults) {
-        Map<String, @Nullable Property> values = new HashMap<>();
-        changes.forEach(it -> values.put(it.name(), it.after()));
-        EffectViews.OfWrite write = effects.of(values, checkResults);
+        EffectViews.OfWrite write = effectsOf(changes, checkResults);
         ArrayNode list = view.putArray("changes");
         for (PropertyChange change : changes) {
             Property property = change.after();
@@ -130,9 +151,12 @@ public final class WriteResponses {
         }
     }
 
-    /** The shared values that {@code property} hides, and a flag with a similar name. */
+    /** The deployed values that {@code property} replaces, the shared ones that it hides, and a flag with a similar name. */
     private void addNotes(WriteRequest request, ObjectNode view, Property property, boolean isNew, EffectViews.OfWrite write) {
         String name = property.name();
+        if (isNew) {
+            write.addReplaced(view, property, request.caller().rights());
+        }
         if (FeatureFlags.isName(name)
                 && (FeatureFlags.isValue(property.value()) || view.path("effect").asText().equals("live"))) {
             write.suggestFlag(view, name, isNew, request.caller().rights());
@@ -166,9 +190,9 @@ public final class WriteResponses {
         Proposal proposal = Objects.requireNonNull(completed.proposal());
         ClientVisibleState state = node.state().visible();
         ObjectNode proposed = PropertyViews.proposal(proposal, state, names);
-        Map<String, @Nullable Property> values = new HashMap<>();
-        state.differenceOf(proposal).changes().forEach(it -> values.put(it.name(), it.after()));
-        EffectViews.OfWrite write = effects.of(values, completed.checkResults());
+        Collection<PropertyChange> changes = state.differenceOf(proposal).changes();
+        Map<String, @Nullable Property> values = valuesAfter(changes);
+        EffectViews.OfWrite write = effectsOf(changes, completed.checkResults());
         for (JsonNode change : proposed.path("changes")) {
             Property property = values.get(change.path("name").asText());
             if (property != null) {

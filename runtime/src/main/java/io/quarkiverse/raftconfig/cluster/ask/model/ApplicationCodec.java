@@ -95,7 +95,9 @@ public final class ApplicationCodec {
 
     private static void write(ByteWriter out, PropertyCheckResult propertyResult) {
         PropertyUsage usage = propertyResult.usage();
-        out.u8(EFFECTS.indexOf(usage.effect())).all(usage.keptBy(), ByteWriter::string)
+        // Earlier versions have no code for an unknown effect. It is sent as unused, without a reason why.
+        boolean isUnknown = usage.effect() == ChangeEffect.UNKNOWN;
+        out.u8(EFFECTS.indexOf(isUnknown ? ChangeEffect.UNUSED : usage.effect())).all(usage.keptBy(), ByteWriter::string)
                 .all(usage.ignoredBy(), ByteWriter::string).optional(usage.didYouMean(), ByteWriter::string)
                 .optional(usage.shadowedBy(), (to, it) -> to.string(it.name()).string(it.source()).i32(it.ordinal()));
         out.flag(propertyResult.needsRestart()).optional(propertyResult.whyUnknown(), ByteWriter::string)
@@ -107,9 +109,10 @@ public final class ApplicationCodec {
         PropertyUsage usage = new PropertyUsage(constant(EFFECTS, in), texts(in), texts(in),
                 in.optional(ApplicationCodec::text),
                 in.optional(from -> new PropertyUsage.Shadow(text(from), text(from), from.i32())));
-        return new PropertyCheckResult(usage, in.flag(), in.optional(ApplicationCodec::text),
+        PropertyCheckResult result = new PropertyCheckResult(usage, in.flag(), in.optional(ApplicationCodec::text),
                 in.optional(ApplicationCodec::text),
                 in.flag(), in.all(8, ApplicationCodec::failedReader));
+        return usage.isUsed() || result.whyUnused() != null ? result : result.with(usage.with(ChangeEffect.UNKNOWN));
     }
 
     private static void write(ByteWriter out, FailedReader failed) {
@@ -205,6 +208,17 @@ public final class ApplicationCodec {
 
     public static CheckResult withRemaining(ByteReader in, CheckResult checkResult) {
         return checkResult.withRemaining(map(in, ByteReader::string, ApplicationCodec::texts));
+    }
+
+    /** Appended to the whole answer, like the remaining elements. */
+    public static void writeReplaced(ByteWriter out, CheckResult checkResult) {
+        writeMap(out, checkResult.replaced(), ByteWriter::string,
+                (to, it) -> to.optional(it.value(), ByteWriter::string).string(it.source()).flag(it.isOverride()));
+    }
+
+    public static CheckResult withReplaced(ByteReader in, CheckResult checkResult) {
+        return checkResult.withReplaced(map(in, ByteReader::string,
+                from -> new ReplacedValue(from.optional(ByteReader::string), text(from), from.flag())));
     }
 
     /** The lowest version that has fields for all values of {@code census}. */

@@ -8,6 +8,8 @@ public enum ChangeEffect {
     LIVE,
     /** After a restart: no place is known to get the value earlier, or {@code live=safe} holds the property. */
     RESTART,
+    /** No reader is known, but code of the application lists the names of its configuration, and may pick up any. */
+    UNKNOWN,
     /** The application neither declares the property nor was seen to read it, or only reads it before the node starts. */
     UNUSED;
 

@@ -43,7 +43,7 @@ public record CheckRequest(Topic topic, long revision, List<Change> changes, Lis
     public enum Topic {
         /** What does the application declare? */
         SCHEMA,
-        /** How does it use these names? The values of the changes are ignored. */
+        /** How does it use these names, and which deployed values would the changes replace? It rejects no value. */
         USAGE,
         /** Do the values have the declared types? That is all that a write needs to go back. */
         TYPES,

@@ -35,6 +35,19 @@ public record CheckResult(boolean isComplete, SortedMap<String, PropertyCheckRes
         return new CheckResult(isComplete, all);
     }
 
+    /** By name, the {@link PropertyCheckResult#replaced} values. */
+    public SortedMap<String, ReplacedValue> replaced() {
+        SortedMap<String, ReplacedValue> replaced = new TreeMap<>();
+        propertyResults.forEach((name, propertyResult) -> replaced.compute(name, (same, none) -> propertyResult.replaced()));
+        return replaced;
+    }
+
+    CheckResult withReplaced(Map<String, ReplacedValue> replaced) {
+        SortedMap<String, PropertyCheckResult> all = new TreeMap<>(propertyResults);
+        all.replaceAll((name, propertyResult) -> propertyResult.replacing(replaced.get(name)));
+        return new CheckResult(isComplete, all);
+    }
+
     /** For a follower, which does not learn what other applications declare. */
     public CheckResult withoutDetails() {
         SortedMap<String, PropertyCheckResult> bare = new TreeMap<>(propertyResults);

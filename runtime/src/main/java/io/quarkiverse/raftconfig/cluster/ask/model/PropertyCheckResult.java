@@ -12,19 +12,30 @@ import org.jspecify.annotations.Nullable;
  * @param whyUnused the message for {@code unused=reject}; null if the application may use the name
  * @param isEffective whether it uses the stored value now; false in the result for a write
  * @param rejectedBy the places that can't use the stored value; empty in the result for a write
+ * @param replaced by the new value; null if it replaces no different deployed value
  */
 public record PropertyCheckResult(PropertyUsage usage, boolean needsRestart, @Nullable String whyUnknown,
         @Nullable String whyUnused,
-        boolean isEffective, List<FailedReader> rejectedBy) {
+        boolean isEffective, List<FailedReader> rejectedBy, @Nullable ReplacedValue replaced) {
     public PropertyCheckResult {
         rejectedBy = List.copyOf(rejectedBy);
     }
 
-    PropertyCheckResult with(PropertyUsage other) {
-        return new PropertyCheckResult(other, needsRestart, whyUnknown, whyUnused, isEffective, rejectedBy);
+    /** Without a replaced value. */
+    public PropertyCheckResult(PropertyUsage usage, boolean needsRestart, @Nullable String whyUnknown,
+            @Nullable String whyUnused, boolean isEffective, List<FailedReader> rejectedBy) {
+        this(usage, needsRestart, whyUnknown, whyUnused, isEffective, rejectedBy, null);
     }
 
-    /** Without the classes, sources and other names of the application. */
+    public PropertyCheckResult replacing(@Nullable ReplacedValue value) {
+        return new PropertyCheckResult(usage, needsRestart, whyUnknown, whyUnused, isEffective, rejectedBy, value);
+    }
+
+    PropertyCheckResult with(PropertyUsage other) {
+        return new PropertyCheckResult(other, needsRestart, whyUnknown, whyUnused, isEffective, rejectedBy, replaced);
+    }
+
+    /** Without the classes, sources, deployed values and other names of the application. */
     PropertyCheckResult withoutDetails() {
         PropertyUsage.Shadow shadow = usage.shadowedBy();
         PropertyUsage bare = new PropertyUsage(usage.effect(), List.of(), List.of(), null,

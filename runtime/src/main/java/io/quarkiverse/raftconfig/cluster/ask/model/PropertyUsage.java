@@ -39,8 +39,13 @@ public record PropertyUsage(ChangeEffect effect, List<String> keptBy, List<Strin
         return new PropertyUsage(effect, List.of(), List.of(), null, null);
     }
 
+    /** Whether the application is known to use the property. */
     public boolean isUsed() {
-        return effect != ChangeEffect.UNUSED;
+        return effect == ChangeEffect.LIVE || effect == ChangeEffect.RESTART;
+    }
+
+    PropertyUsage with(ChangeEffect other) {
+        return new PropertyUsage(other, keptBy, ignoredBy, didYouMean, shadowedBy, remaining);
     }
 
     public PropertyUsage suggesting(@Nullable String name) {

@@ -44,7 +44,8 @@ record Change(String name, String values, Kind kind, String place) {
         String effect(boolean isSafe, boolean lateBeansExist) {
             return switch (this) {
                 case LIVE -> "live";
-                case LISTED, IGNORED -> "unused";
+                // The bean that lists the names may also use the ignored one.
+                case LISTED, IGNORED -> "unknown";
                 case KEPT, KEPT_LATE -> "restart";
                 case SHARED, SHARED_LATE, COPIED_LATE -> isSafe && isKept(isSafe, lateBeansExist) ? "restart" : "live";
             };

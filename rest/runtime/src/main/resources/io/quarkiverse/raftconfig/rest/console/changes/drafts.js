@@ -25,6 +25,7 @@ import { make } from './writes.js';
  * @property {boolean} [needsApproval] whether a second person has to approve it
  * @property {boolean} [needsAdmin] whether that person must be an administrator
  * @property {import('./effects.js').User[]} [usedBy]
+ * @property {import('../widgets/change-list.js').Replaced[]} [replaces]
  * @property {boolean} [isUnused] whether the application does not declare the property
  * @property {string} [note] what is worth knowing before it is saved
  * @property {Rejected} [rejected] the last check or write, if it failed
@@ -192,6 +193,7 @@ export class Drafts extends Part {
                 draft.needsApproval = change.needsApproval;
                 draft.needsAdmin = change.needsAdmin;
                 draft.usedBy = change.usedBy;
+                draft.replaces = change.replaces;
                 draft.isUnused = change.effect === 'unused';
                 // Only the application knows which new names are those of secrets.
                 draft.masked ||= change.masked ?? false;
@@ -434,8 +436,16 @@ export function undoing(changes, revision, comment) {
  * @param {import('../model/properties.js').Properties} properties
  * @returns {Change}
  */
-export function changeOf({ name, value, masked }, properties) {
+export function changeOf({ name, value, masked, replaces }, properties) {
     const { revision, value: old } = properties.get(name);
     const type = value === null ? 'REMOVE' : revision === 0 ? 'NEW' : 'UPDATE';
-    return { name, type, value, old, masked, deployed: properties.without(name) };
+    return {
+        name,
+        type,
+        value,
+        old,
+        masked,
+        deployed: properties.without(name),
+        replaces: type === 'NEW' ? replaces : undefined,
+    };
 }

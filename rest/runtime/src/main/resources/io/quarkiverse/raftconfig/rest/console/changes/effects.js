@@ -14,6 +14,7 @@ import { some } from '../widgets/labels.js';
  * @property {boolean} [masked]
  * @property {User[]} [usedBy]
  * @property {{ name: string, value: string | null }[]} [hides] the shared properties behind an own one
+ * @property {import('../widgets/change-list.js').Replaced[]} [replaces]
  * @property {{ elements: string[] }} [remaining] of its list, in the file of the application
  * @property {boolean} [needsApproval]
  * @property {boolean} [needsAdmin]
@@ -56,6 +57,17 @@ export function effects(app, changes) {
               )}
           </ul>`
         : nothing;
+}
+
+/**
+ * Adds to changes the deployed values that they replace.
+ *
+ * @param {import('../widgets/change-list.js').Change[]} changes
+ * @param {Checked[]} [checked] by a dry run of them
+ */
+export function withReplaced(changes, checked = []) {
+    const replaced = new Map(checked.map(({ name, replaces }) => [name, replaces]));
+    return changes.map((change) => (change.planned ? change : { ...change, replaces: replaced.get(change.name) }));
 }
 
 /**

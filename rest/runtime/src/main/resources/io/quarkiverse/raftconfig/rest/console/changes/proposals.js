@@ -7,6 +7,7 @@ import { changeList } from '../widgets/change-list.js';
 import { visible } from '../widgets/hidden-characters.js';
 import { person, reason, some } from '../widgets/labels.js';
 import { dateTime, time } from '../widgets/times.js';
+import { withReplaced } from './effects.js';
 import { followTrial } from './trial.js';
 
 /**
@@ -179,7 +180,7 @@ export class Proposals extends Part {
             note: html`${isChanged ? html`<p class="conflict" role="alert">${t('proposalChanged')}</p>` : nothing}
             ${proposal.comment ? html`<p><q>${visible(proposal.comment)}</q></p>` : nothing} ${schedule(proposal)}
             ${this.app.frame.warning(proposal.changes)} ${proposal.retires ? nothing : warnings(preview)}`,
-            changes: this.#changes(proposal),
+            changes: withReplaced(this.#changes(proposal), preview.changes),
             isTried: proposal.trial !== null,
             needsReason: false,
             apply: async (_, { trial }) => {

@@ -53,15 +53,19 @@ const forget = (/** @type {any} */ event) => (event.target.value = '');
  *
  * @typedef {object} Drift what somebody else has done to a property that the file would change
  * @property {string} name
- * @property {'WRITTEN' | 'REMOVED' | 'PLANNED' | 'UNKNOWN'} kind
+ * @property {'WRITTEN' | 'REMOVED' | 'PLANNED' | 'UNKNOWN' | 'OVERRIDDEN'} kind
+ * @property {string} [application] whose deployment overrides it
+ * @property {string} [source] of the override
  * @property {string} [by]
  * @property {string | null} [comment]
  */
 
 /** @param {Drift} drift */
-function driftLine({ name, kind, by = '', comment }) {
+function driftLine({ name, kind, by = '', comment, application = '', source = '' }) {
     return html`<li>
-        <code translate="no">${name}</code> ${t(`drift.${kind}`, { by: person(by) })}
+        <code translate="no">${name}</code> ${kind === 'OVERRIDDEN'
+            ? visible(t('drift.OVERRIDDEN', { application, source }))
+            : t(`drift.${kind}`, { by: person(by) })}
         ${comment ? html`<q>${visible(comment)}</q>` : nothing}
     </li>`;
 }

@@ -1,7 +1,7 @@
 import { html, nothing } from '../lit/lit-html.js';
 import { Problem } from '../api/client.js';
 import { undoing } from '../changes/drafts.js';
-import { missingChecks } from '../changes/effects.js';
+import { missingChecks, withReplaced } from '../changes/effects.js';
 import { make } from '../changes/writes.js';
 import { reasonText } from '../language/reasons.js';
 import { t } from '../language/texts.js';
@@ -81,7 +81,10 @@ export class Rollbacks extends Part {
             ...wording,
             note: [left ? html`<p class="note">${t('undoLeft', { n: left })}</p>` : nothing, warnings(preview ?? {})],
             conflicts: rejection ? [problem(rejection)] : [],
-            changes: undoable.map((change) => ({ ...inverse(change), deployed: properties.without(change.name) })),
+            changes: withReplaced(
+                undoable.map((change) => ({ ...inverse(change), deployed: properties.without(change.name) })),
+                checked,
+            ),
             checked,
             apply: async (comment, options) => {
                 const done = await make(this.app, undoing(undoable, revision, comment), options, needsApproval);

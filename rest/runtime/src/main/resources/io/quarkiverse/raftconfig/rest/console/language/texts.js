@@ -226,6 +226,9 @@ export const texts = {
         uncheckedTitle: 'Save without a check?',
         uncheckedRisk: 'If a value is wrong, the application may ignore it, or fail at its next start.',
         saveUnchecked: 'Save unchecked',
+        'replaces.default': 'Replaces the default of {application}.',
+        'replaces.packaged': 'Replaces the value that {application} has in {source}.',
+        'replaces.override': 'Replaces a value that somebody has set in {source} for the deployment of {application}.',
         hides: '{name} hides the shared value of {shared}.',
         remaining:
             'The application keeps {elements} from its own file. To replace a whole list, save it as one value with commas.',
@@ -255,6 +258,7 @@ export const texts = {
         'use.overridden': 'uses another value:',
         'use.protected': 'does not use it, because the name is protected',
         'use.tried': 'tries another value now, which is not stored',
+        'use.listed': 'may use it, because its code lists names',
         'use.unknown': 'did not answer',
         useAgain: 'Use this value again',
 
@@ -472,6 +476,7 @@ export const texts = {
         'drift.WRITTEN': 'Changed by {by}',
         'drift.REMOVED': 'Removed by {by}',
         'drift.PLANNED': 'Change planned by {by}',
+        'drift.OVERRIDDEN': 'Set in {source} for the deployment of {application}',
         'drift.UNKNOWN': 'New, or removed before the history begins',
         missingSecrets: 'Secrets that still need a value',
         skipped: 'Left out',
@@ -879,6 +884,9 @@ export const texts = {
         uncheckedTitle: 'Ohne Prüfung speichern?',
         uncheckedRisk: 'Ist ein Wert falsch, ignoriert die Anwendung ihn vielleicht, oder ihr nächster Start schlägt fehl.',
         saveUnchecked: 'Ungeprüft speichern',
+        'replaces.default': 'Ersetzt die Vorgabe von {application}.',
+        'replaces.packaged': 'Ersetzt den Wert, den {application} in {source} hat.',
+        'replaces.override': 'Ersetzt einen Wert, den jemand in {source} für die Installation von {application} gesetzt hat.',
         hides: '{name} verdeckt den gemeinsamen Wert von {shared}.',
         remaining:
             'Die Anwendung behält {elements} aus ihrer eigenen Datei. Um eine ganze Liste zu ersetzen, speichere sie als einen Wert mit Kommas.',
@@ -908,6 +916,7 @@ export const texts = {
         'use.overridden': 'verwendet einen anderen Wert:',
         'use.protected': 'verwendet ihn nicht, weil der Name geschützt ist',
         'use.tried': 'probiert gerade einen anderen Wert aus, der nicht gespeichert ist',
+        'use.listed': 'verwendet ihn vielleicht, weil ihr Code Namen auflistet',
         'use.unknown': 'hat nicht geantwortet',
         useAgain: 'Diesen Wert wieder verwenden',
 
@@ -1130,6 +1139,7 @@ export const texts = {
         'drift.WRITTEN': 'Geändert von {by}',
         'drift.REMOVED': 'Entfernt von {by}',
         'drift.PLANNED': 'Änderung geplant von {by}',
+        'drift.OVERRIDDEN': 'In {source} für die Installation von {application} gesetzt',
         'drift.UNKNOWN': 'Neu, oder vor Beginn des Verlaufs entfernt',
         missingSecrets: 'Geheime Werte, die noch fehlen',
         skipped: 'Ausgelassen',

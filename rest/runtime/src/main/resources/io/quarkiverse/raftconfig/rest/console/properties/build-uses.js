@@ -86,6 +86,8 @@ function described({ failed, property }, build, plain, app) {
         return visible(
             t('use.from', { source: shadowedBy.source === STORE ? shadowedBy.name : sourceName(shadowedBy.source) }),
         );
+    } else if (effect === 'unknown' && effective) {
+        return t('use.listed');
     } else if (effect === 'unused' || !effective) {
         return t(effect === 'unused' ? 'use.unread' : 'use.notNow');
     } else if (keptBy) {

@@ -16,9 +16,11 @@ import { dateTime } from './times.js';
  * @property {boolean} [masked]
  * @property {boolean} [oldMasked] only the old value is secret
  * @property {import('../properties/member-uses.js').Other} [deployed] what the application uses if nothing is stored
+ * @property {Replaced[]} [replaces] what applications use now in place of a new property; overrides come first
  * @property {import('../model/properties.js').Planned} [planned] the plan that a proposal would cancel, or bring back if it is NEW
  * @property {string} [ends] when it ends by itself
  *
+ * @typedef {{ application: string, value: string | null, masked?: boolean, source: string, override: boolean }} Replaced
  * @typedef {import('../model/properties.js').Planned & { event: PlanEventType, reason?: string }} PlanEvent
  * @typedef {'PLANNED' | 'MADE' | 'CANCELLED' | 'DROPPED' | 'RESUMED'} PlanEventType what a revision has done to a plan
  */
@@ -93,12 +95,25 @@ function sorted(changes) {
 
 /** @param {Change} change */
 function line(change) {
-    return html`<li class=${change.type.toLowerCase()}>
-        <span class="sign" role="img" aria-label=${t(`change.${change.type}`)}>${SIGNS[change.type]}</span>
+    const type = change.replaces ? 'UPDATE' : change.type;
+    return html`<li class=${type.toLowerCase()}>
+        <span class="sign" role="img" aria-label=${t(`change.${type}`)}>${SIGNS[type]}</span>
         <a translate="no" href=${addressOf(change.name)}>${change.name}</a>
         <span class="difference">${change.planned ? proposedPlan(change.type, change.planned) : difference(change)}</span>
         ${change.ends ? html`<span class="muted">${t('planUntil', { until: dateTime(change.ends) })}</span>` : nothing}
+        ${change.replaces?.map(replacedNote)}
     </li>`;
+}
+
+/**
+ * @param {Replaced} replaced
+ * @param {number} index the value of the first one is in the difference
+ */
+function replacedNote({ application, value: text, masked, source, override }, index) {
+    const kind = override ? 'override' : source === 'defaults' ? 'default' : 'packaged';
+    return html`<p class=${override ? 'conflict' : 'note'}>
+        ${visible(t(`replaces.${kind}`, { application, source }))} ${index > 0 ? value(text, masked) : nothing}
+    </p>`;
 }
 
 /**
@@ -134,8 +149,9 @@ function planLine(item) {
 }
 
 /** @param {Change} change */
-function difference({ type, value: text, old, masked, oldMasked, deployed }) {
-    const fallback = deployed && { text: deployed.value ?? null, masked: deployed.masked };
+function difference({ type, value: text, old, masked, oldMasked, deployed, replaces }) {
+    const other = replaces?.[0] ?? deployed;
+    const fallback = other && { text: other.value ?? null, masked: other.masked };
     const before = type === 'NEW' ? fallback : { text: old, masked: masked || oldMasked };
     const after = type === 'REMOVE' ? fallback : { text, masked };
     if (before?.text && after?.text && !before.masked && !after.masked) {

@@ -1,0 +1,57 @@
+package io.quarkiverse.raftconfig.rest.imports;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
+import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
+import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.writes.ImportDrift;
+import io.quarkiverse.raftconfig.writes.ImportWrite;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+
+/**
+ * Finds the values of a file that would replace what somebody has overridden for a deployment, such as in a mounted
+ * {@code config/application.properties}. They are drift (ADR 0121).
+ *
+ * @param build of the application on this node
+ */
+public record OverrideSearch(ConfigClient client, UsageReporter usageReporter, ApplicationBuild build) {
+
+    /** Asks the running applications about the names that the store lacks. Only an import with a source has drift. */
+    Uni<List<ImportDrift>> replacedBy(PropertyFiles.Import file, ClientVisibleState state) {
+        WriteRequest request = file.request();
+        List<Change> added = file.values().entrySet().stream()
+                .filter(it -> it.getValue() != null && file.options().covers(it.getKey()) && state.find(it.getKey()) == null
+                        && client.validator().canStore(it.getKey()))
+                .map(it -> new Change(it.getKey(), it.getValue(), Expectation.none())).toList();
+        if (file.options().source() == null || added.isEmpty()) {
+            return Uni.createFrom().item(List.of());
+        }
+        List<ImportDrift> here = inThisApplication(added, state);
+        return client.writer().overridesOfOtherApplications(request.write(ImportWrite.KIND, request.transaction(null, added)))
+                .map(others -> Stream.concat(here.stream(), others.stream()).distinct().toList());
+    }
+
+    private List<ImportDrift> inThisApplication(List<Change> added, ClientVisibleState state) {
+        OutdatedValueFinder stored = usageReporter.outdatedValueFinder();
+        ReplacedValueFinder finder = new ReplacedValueFinder(usageReporter, stored.after(List.of()), stored.after(added),
+                ReplacedValueFinder.Shown.NONE);
+        Predicate<String> isEncrypted = state.encryptedWith(build.profiles());
+        return added.stream().flatMap(change -> {
+            String name = change.name();
+            boolean isSecret = usageReporter.names().isSecret(name, Objects.requireNonNull(change.value()))
+                    || isEncrypted.test(ParsedName.of(name).withoutProfile());
+            return ImportDrift.ofOverride(name, build.application(), finder.replacedBy(name, isSecret));
+        }).toList();
+    }
+}

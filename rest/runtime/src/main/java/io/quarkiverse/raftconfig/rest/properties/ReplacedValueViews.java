@@ -1,0 +1,78 @@
+package io.quarkiverse.raftconfig.rest.properties;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.ask.model.ReplacedValue;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.rest.access.Rights;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
+import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder;
+import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder.Shown;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+
+/**
+ * Adds to a response the deployed values that a new property replaces. It shows no value that the caller could not read from
+ * the schema of that application, or from the effective properties of this node.
+ *
+ * @param build of the application on this node
+ * @param areShown the setting {@code console.other-values}
+ */
+record ReplacedValueViews(Node node, UsageReporter usageReporter, ApplicationBuild build, boolean areShown) {
+
+    /** One entry of {@code replaces}. */
+    private record Entry(String application, @Nullable String value, String source, boolean isOverride) {
+    }
+
+    /** For the application on this node. */
+    ReplacedValueFinder finder(HypotheticalState before, HypotheticalState after, Rights rights) {
+        return new ReplacedValueFinder(usageReporter, before, after,
+                !areShown ? Shown.NONE : rights.have(Right.ADMIN) ? Shown.ALL : Shown.PACKAGED);
+    }
+
+    /** Adds {@code replaces}, unless there are none. Overrides come first. */
+    void add(ObjectNode view, Property property, ReplacedValueFinder here, CombinedCheckResults checkResults, Rights rights) {
+        String name = property.name();
+        List<Entry> entries = new ArrayList<>();
+        ReplacedValue own = here.replacedBy(name, isSecret(property, build));
+        if (own != null) {
+            entries.add(entry(build, own, property, rights.mayRead(name)));
+        }
+        checkResults.propertyResults(name).forEach((other, propertyResult) -> {
+            ReplacedValue replaced = propertyResult.replaced();
+            if (replaced != null) {
+                entries.add(entry(other, replaced, property,
+                        rights.coverAll(Right.READ, ParsedName.withProfile(other.application(), ""))));
+            }
+        });
+        entries.stream().distinct().sorted(Comparator.comparing(it -> !it.isOverride))
+                .forEach(it -> PropertyViews
+                        .putValue(view.withArray("replaces").addObject().put("application", it.application), it.value,
+                                it.value == null)
+                        .put("source", it.source).put("override", it.isOverride));
+    }
+
+    /** This node may know a secret that the instance does not. */
+    private Entry entry(ApplicationBuild of, ReplacedValue replaced, Property property, boolean mayRead) {
+        String value = replaced.value();
+        boolean isHidden = value == null || !mayRead || isSecret(property, of)
+                || usageReporter.names().isSecret(property.name(), value);
+        return new Entry(of.application(), isHidden ? null : value, replaced.source(), replaced.isOverride());
+    }
+
+    private boolean isSecret(Property property, ApplicationBuild reader) {
+        return PropertyViews.isSecret(property, usageReporter.names()) || node.state().visible()
+                .encryptedWith(reader.profiles()).test(ParsedName.of(property.name()).withoutProfile());
+    }
+}

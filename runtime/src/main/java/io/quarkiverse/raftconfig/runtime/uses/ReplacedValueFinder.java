@@ -1,0 +1,103 @@
+package io.quarkiverse.raftconfig.runtime.uses;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.ask.model.ReplacedValue;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
+
+/**
+ * Finds the deployed values that one write replaces for the application on this node (ADR 0121). May block. Not thread-safe.
+ */
+public final class ReplacedValueFinder {
+    /** SmallRye Config names the source of a file after its URL. */
+    private static final Pattern LOCATION = Pattern.compile("\\[source=(?:file|https?):/*(/.*)]");
+    /** The name of the file, with {@code config/} to tell it from the packaged one. A URL may have a password elsewhere. */
+    private static final Pattern FILE = Pattern.compile("[=/:]((?:config/)?[^=/:?]+)(?:\\?.*)?]$");
+
+    private final UsageReporter usageReporter;
+    private final DeployedValues deployed;
+    private final HypotheticalState before;
+    private final HypotheticalState after;
+    private final Shown shown;
+    private final Map<String, Boolean> packagedPaths = new HashMap<>();
+
+    /** Which values the receiver may see, besides that none is a secret. */
+    public enum Shown {
+        NONE,
+        /** As {@link DeployedValues#isHidden} without the environment. */
+        PACKAGED,
+        ALL
+    }
+
+    /**
+     * @param before the stored properties before the write. Only their names matter
+     * @param after the stored properties after it
+     */
+    public ReplacedValueFinder(UsageReporter usageReporter, HypotheticalState before, HypotheticalState after, Shown shown) {
+        this.usageReporter = usageReporter;
+        this.deployed = new DeployedValues(usageReporter);
+        this.before = before;
+        this.after = after;
+        this.shown = shown;
+    }
+
+    /**
+     * Null unless the application has a deployed value before the write, and a different stored one after it. Secrets always
+     * count as different: otherwise a dry run would show whether a guess is correct.
+     *
+     * @param name that the write changes, with its profile
+     * @param isSecret whether its new value is a secret
+     */
+    public @Nullable ReplacedValue replacedBy(String name, boolean isSecret) {
+        Property written = after.find(name);
+        if (written == null || before.find(name) != null || usageReporter.usageAnalyzer().isOfInactiveProfile(name)) {
+            return null;
+        }
+        String plain = ParsedName.of(name).withoutProfile();
+        OverrideResolver resolver = usageReporter.overrideResolver();
+        OverrideResolver.Value old = deployed.orDefault(plain, resolver.valueInAnyForm(before, plain));
+        if (old == null || old.winner().isReplicated() || !resolver.winnerIn(after, written, plain).is(name)) {
+            return null;
+        }
+        String oldName = ParsedName.of(old.winner().name()).withoutProfile();
+        boolean hasSecret = isSecret || deployed.isHidden(plain, old, true) || usageReporter.names().isSecret(oldName);
+        // A whole list is not equal to one of its elements, even if their texts are.
+        boolean isSameForm = Objects.equals(ParsedName.of(oldName).list(), ParsedName.of(plain).list());
+        if (!hasSecret && isSameForm && written.value().equals(old.text())) {
+            return null;
+        }
+        boolean isShown = !hasSecret && shown != Shown.NONE && deployed.isKnown(plain)
+                && !deployed.isHidden(plain, old, shown == Shown.ALL);
+        return new ReplacedValue(isShown ? old.text() : null, forPeople(String.valueOf(old.winner().source())),
+                isOverride(old));
+    }
+
+    /** A file of {@code quarkus.config.locations} has the ordinal of the source that names it, which may be a packaged one. */
+    private boolean isOverride(OverrideResolver.Value value) {
+        Matcher location = LOCATION.matcher(String.valueOf(value.winner().source()));
+        return DeployedValues.isOfEnvironment(value)
+                || (location.find() && !packagedPaths.computeIfAbsent(location.group(1), ReplacedValueFinder::isOnClassPath));
+    }
+
+    /** In dev mode and in tests, the packaged files are not in a jar. */
+    private static boolean isOnClassPath(String path) {
+        ClassLoader application = Thread.currentThread().getContextClassLoader();
+        return IntStream.range(0, path.length()).filter(index -> path.charAt(index) == '/').boxed()
+                .flatMap(slash -> application.resources(path.substring(slash + 1))).anyMatch(url -> url.getPath().equals(path));
+    }
+
+    private static String forPeople(String source) {
+        Matcher file = FILE.matcher(source);
+        return source.equals(DeployedValues.DEFAULTS) ? "defaults" : file.find() ? file.group(1) : source;
+    }
+}
