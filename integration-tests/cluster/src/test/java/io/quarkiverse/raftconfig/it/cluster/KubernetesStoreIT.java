@@ -131,7 +131,10 @@ class KubernetesStoreIT {
             assertThat(bankOf("office", "orders")).isIn("old", "new");
 
             // when the rollback that it offers is made, then the update finishes, and the warning ends
-            asAdmin(status.replaceFirst("(?s).*?To roll back: ([^\n]*).*", "$1") + " --yes");
+            String rollback = status.replaceFirst("(?s).*?To roll back: ([^\n]*).*", "$1");
+            // A pod that is just starting may be too slow for the check of the rollback.
+            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(3))
+                    .until(() -> asAdmin(rollback + " --yes && echo rolled back || true").contains("rolled back"));
             shell("kubectl -n office rollout status deployment/orders");
             await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(3)).until(() -> asAdmin("raft-config status || true"),
                     it -> it.contains("APPLICATION") && !it.contains("Don't restart"));
