@@ -140,9 +140,12 @@ class ReplacedValuesTest {
                 .of(Write.Origin.HTTP, ImportWrite.KIND, new Transaction("ann", null, null, changes), Duration.ofSeconds(5))
                 .withImportSafeguards(new ImportSafeguards(0, false, null, true, List.of()));
 
-        // when it is written, then it is rejected
-        assertThat(installation.get(installation.member().client().write(write).onItemOrFailure().transform((done, why) -> why)))
-                .isInstanceOf(ChangedByOthers.class);
+        // when it is written
+        Throwable failure = installation
+                .get(installation.member().client().write(write).onItemOrFailure().transform((done, why) -> why));
+
+        // then it is rejected
+        assertThat(failure).isInstanceOf(ChangedByOthers.class);
     }
 
     @Test
