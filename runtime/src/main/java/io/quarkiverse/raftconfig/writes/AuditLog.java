@@ -37,7 +37,9 @@ public final class AuditLog {
     static Uni<CompletedWrite> of(PendingWrite pending, Uni<CompletedWrite> call) {
         return pending.asked.is(Write.Option.DRY_RUN) || pending.asked.kind() instanceof RestoreWrite ? call
                 : call.onItem().invoke(() -> made(pending.write, pending.outcome))
-                        .onFailure().invoke(failure -> failed(pending, failure));
+                        .onFailure().invoke(failure -> failed(pending, failure))
+                        // A write goes on if its caller cancels, so the cancellation must end here.
+                        .memoize().indefinitely();
     }
 
     private static void made(Write write, @Nullable Outcome outcome) {

@@ -2,11 +2,15 @@ package io.quarkiverse.raftconfig.writes.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
@@ -27,6 +31,7 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
+import io.smallrye.mutiny.subscription.Cancellable;
 
 /** A line for each write, whoever makes it. */
 class AuditLogTest {
@@ -77,6 +82,22 @@ class AuditLogTest {
         assertThat(lines).containsExactly("RAFTCFG05311: orders: put a. Revision 1.",
                 "RAFTCFG05311: orders: remove a. Revision 2.", "RAFTCFG05311: alice: put b. Revision 3.",
                 "RAFTCFG05311: orders: roll back b* to revision 0. Revision 4.");
+    }
+
+    @Test
+    void soHasAWriteWhoseCallerHasGone() throws InterruptedException {
+        // given a write whose result waits for the thread of its caller
+        BlockingQueue<Runnable> answers = new LinkedBlockingQueue<>();
+        thread.tellsBy = answers::add;
+        Cancellable call = new UniConfigStore(client).put("a", "1").subscribe().with(result -> fail("it was cancelled"));
+        Runnable answer = answers.poll(1, TimeUnit.MINUTES);
+
+        // when the caller cancels before that thread runs
+        call.cancel();
+        assertThat(answer).satisfies(Runnable::run);
+
+        // then
+        assertThat(lines).containsExactly("RAFTCFG05311: orders: put a. Revision 1.");
     }
 
     @Test
