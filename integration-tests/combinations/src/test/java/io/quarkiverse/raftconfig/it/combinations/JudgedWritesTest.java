@@ -237,12 +237,12 @@ class JudgedWritesTest {
     }
 
     @Test
-    void aSecretIsNeitherShownNorSent() {
+    void aSecretIsCheckedButNotShown() {
         startOrders();
 
         assertRejected(put("%orders.pin", "1234"), "names.secret");
-        assertThat(installation.json(member, put("%orders.shop.password", "1234")).get("partlyChecked"))
-                .hasToString("[\"orders\"]");
+        assertThat(installation.json(member, put("%orders.shop.password", "1234")).toString()).contains("masked")
+                .doesNotContain("partlyChecked", "\"1234\"");
     }
 
     @Test
