@@ -68,11 +68,12 @@ class OutputTest {
 
     @Test
     void aNewPropertyThatReplacesADeployedValueIsAChange() {
-        store.answer(json("""
-                {'revision':2,'drift':[{'name':'login','kind':'OVERRIDDEN','application':'shop','source':'config/a'}],'changes':[
-                 {'name':'login','type':'NEW','value':'false','replaces':[{'application':'shop','masked':true,'source':'config/a'}]},
-                 {'name':'size','type':'NEW','value':'3','replaces':[{'application':'shop','value':'1','source':'a'},
-                                                                     {'application':'mail','value':'2','source':'b'}]}]}"""));
+        store.answer(
+                json("""
+                        {'revision':2,'drift':[{'name':'login','kind':'OVERRIDDEN','application':'shop','source':'config/a'}],'changes':[
+                         {'name':'login','type':'NEW','value':'false','replaces':[{'application':'shop','masked':true,'source':'config/a'}]},
+                         {'name':'size','type':'NEW','value':'3','replaces':[{'application':'shop','value':'1','source':'a'},
+                                                                             {'application':'mail','value':'2','source':'b'}]}]}"""));
 
         assertThat(user.run("set", "x", "1").success()).isEqualTo("""
                 Revision 2: 2 changes.

@@ -45,7 +45,8 @@ final class StartReporter {
     synchronized void begin(ApplicationBuild build, long revision) {
         // A start without the current values says nothing about them, and one on a developer's machine is no incident.
         if (node.settings().launchMode() == LaunchMode.NORMAL && StartupValues.areAll(node.startupValues())) {
-            open = new InstanceStart(new SecureRandom().nextLong(), build, node.id(), revision, node.node().wallClockMillis(), 0,
+            open = new InstanceStart(new SecureRandom().nextLong(), build, node.id(), revision, node.node().wallClockMillis(),
+                    0,
                     Outcome.OPEN);
             report(Outcome.OPEN);
         }
@@ -106,6 +107,7 @@ final class StartReporter {
             return false;
         }
         return !ApplicationLifecycleManager.isVmShuttingDown() || threads.values().stream().flatMap(Arrays::stream)
-                .anyMatch(frame -> frame.getClassName().equals(Runtime.class.getName()) && frame.getMethodName().equals("exit"));
+                .anyMatch(
+                        frame -> frame.getClassName().equals(Runtime.class.getName()) && frame.getMethodName().equals("exit"));
     }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ImportSafeguards(long removalsMax, boolean rejectsUnused, @Nullable ImportSource source, boolean keepsOverrides,
         List<ImportDrift> overrides) {
+
     public static final ImportSafeguards NONE = new ImportSafeguards(Long.MAX_VALUE, false, null, false, List.of());
 
     public ImportSafeguards knowing(List<ImportDrift> found) {

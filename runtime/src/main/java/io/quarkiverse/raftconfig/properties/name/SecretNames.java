@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 
 /**
  * Recognizes the names of secrets by their words, whatever separates them: {@code api-key}, {@code api_key}, {@code apiKey} and
- * {@code OPENAI_API_KEY} are the same. What only describes a secret, such as its length, is not one. Nor is a setting of Quarkus
+ * {@code OPENAI_API_KEY} are the same. What only describes a secret, such as its length, is not one. Nor is a setting of
+ * Quarkus
  * that only has such a word in the name of its group, its client or its cache.
  * <p>
  * An import asks for thousands of names. So this reads a name once, and needs no regular expressions, which try each of their

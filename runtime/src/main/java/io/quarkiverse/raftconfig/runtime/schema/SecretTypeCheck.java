@@ -21,7 +21,8 @@ public record SecretTypeCheck(Schema schema, SmallRyeConfigBuilder builder, Clas
     /** A place at which the start would fail with this value; null if none is known. */
     public @Nullable PropertyDeclaration rejecting(String name, String value) {
         return schema.declarationsOf(name).stream()
-                .filter(it -> hasTypeOfJdk(it) && isConvertedByStart(it, name) && !converts(it, value)).findFirst().orElse(null);
+                .filter(it -> hasTypeOfJdk(it) && isConvertedByStart(it, name) && !converts(it, value)).findFirst()
+                .orElse(null);
     }
 
     private static boolean hasTypeOfJdk(PropertyDeclaration declaration) {

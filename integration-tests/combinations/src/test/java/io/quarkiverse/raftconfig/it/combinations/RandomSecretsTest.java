@@ -134,7 +134,8 @@ class RandomSecretsTest {
     }
 
     private boolean isSecret(Name name) {
-        return marks.getOrDefault(name, marks.entrySet().stream().anyMatch(it -> it.getValue() && name.inheritsFrom(it.getKey())));
+        return marks.getOrDefault(name,
+                marks.entrySet().stream().anyMatch(it -> it.getValue() && name.inheritsFrom(it.getKey())));
     }
 
     private void write(Name name, String value) {

@@ -89,7 +89,8 @@ class ReplacedValuesTest {
         long stored = json(put("%orders.shop.fee", 5)).get("revision").asLong();
         json(new Exchange("DELETE", "properties/%orders.shop.fee"));
 
-        assertThat(replaced(json(new Exchange("POST", "rollbacks").body("application/json", "{\"toRevision\": " + stored + "}"))))
+        assertThat(
+                replaced(json(new Exchange("POST", "rollbacks").body("application/json", "{\"toRevision\": " + stored + "}"))))
                 .containsExactly("orders 0 defaults");
     }
 
