@@ -67,7 +67,7 @@ public record TimeLimits(int factor) {
         return 5_000 * factor;
     }
 
-    /** For a process that ends to report how its start has ended. */
+    /** For a stopping process to report the outcome of its start. */
     public int startReportMillis() {
         return 500 * factor;
     }

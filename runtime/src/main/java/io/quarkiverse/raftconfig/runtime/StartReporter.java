@@ -25,13 +25,13 @@ import io.quarkus.runtime.QuarkusApplication;
 
 /** Decides how the start of the application has ended, and reports that to the store (ADR 0120). Thread-safe. */
 final class StartReporter {
-    /** A start is good if the application still runs after this time. Some connect to other systems only after their start. */
+    /** A start is good if the application still runs after this time. Some services connect to other systems late. */
     private static final Duration GOOD_AFTER = Duration.ofSeconds(30);
     /** How the JDK names the thread that handles a signal. That thread runs until the process ends. */
     private static final Pattern SIGNAL_HANDLER = Pattern.compile("SIG[A-Z]+ handler");
 
     private final EmbeddedNode node;
-    /** Null if nothing is reported, or nothing more. */
+    /** Null if this start is not reported, or if its final outcome has been reported. */
     private @Nullable InstanceStart open;
     private CompletionStage<Void> sent = CompletableFuture.completedFuture(null);
     private boolean hasStarted;
@@ -61,7 +61,7 @@ final class StartReporter {
         }
     }
 
-    /** Quarkus begins to stop the application. It is reported now, because a slow stop may end with a kill. */
+    /** Quarkus begins to stop the application. The outcome is reported now, because a slow stop may end with a kill. */
     synchronized void applicationStops() {
         if (open != null) {
             report(!endsByItself() ? Outcome.STOPPED : hasStarted ? outcomeOfExit() : Outcome.FAILED);
@@ -77,8 +77,8 @@ final class StartReporter {
     }
 
     /**
-     * The node is about to stop. Without {@link #applicationStops} before, the start has failed, perhaps as late as at the HTTP
-     * port. Waits briefly until the report is sent.
+     * The node is about to stop. If {@link #applicationStops} was not called, the start has failed, perhaps only when Quarkus
+     * opened the HTTP port. Waits briefly until the report is sent.
      */
     void nodeStops() {
         lastReport().toCompletableFuture().copy()

@@ -38,7 +38,7 @@ public final class AuditLog {
         return pending.asked.is(Write.Option.DRY_RUN) || pending.asked.kind() instanceof RestoreWrite ? call
                 : call.onItem().invoke(() -> made(pending.write, pending.outcome))
                         .onFailure().invoke(failure -> failed(pending, failure))
-                        // A write goes on if its caller cancels, so the cancellation must end here.
+                        // A write continues if its caller cancels, so the cancellation must not reach the audit above.
                         .memoize().indefinitely();
     }
 

@@ -40,7 +40,7 @@ final class CheckRequests {
     private CheckRequests() {
     }
 
-    /** @param isSecret true for the names whose values only the applications that may read secrets get */
+    /** @param isSecret true for the names whose values an application gets only if it may read them as secrets */
     static CheckRequest of(Write write, WriteContext context, Predicate<String> isSecret) {
         return of(topic(write, context), ApprovalWrite.proposalOf(write), write, context, isSecret);
     }
@@ -73,8 +73,8 @@ final class CheckRequests {
     }
 
     /**
-     * As they would be stored, so that exactly those applications can check a secret that could read it afterwards. A name with
-     * two values, one in each branch, keeps its placeholder.
+     * The secrets as they would be stored, so that an application can check one only if it could read it afterwards. A name
+     * with two values, one in each branch, keeps its placeholder.
      */
     private static SortedMap<String, String> secretValues(Write write, WriteContext context, Set<String> hidden) {
         SortedMap<String, String> values = new TreeMap<>();

@@ -81,7 +81,7 @@ public final class DriftSearch {
     /**
      * Sorted by name.
      *
-     * @param overrides in the deployments of applications, also of other names
+     * @param overrides in the deployments of applications. Those of names that {@code changes} lacks are ignored
      */
     public List<ImportDrift> overwrittenBy(List<Change> changes, List<ImportDrift> overrides) {
         List<ImportDrift> found = new ArrayList<>();

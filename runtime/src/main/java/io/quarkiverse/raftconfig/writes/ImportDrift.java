@@ -30,7 +30,7 @@ public record ImportDrift(String name, Kind kind, @Nullable Author author, @Null
         PLANNED,
         /** It is new in the file, or it was removed in a revision that the history no longer has. */
         UNKNOWN,
-        /** The store lacks it, and an application is deployed with another value than that of its packaged files. */
+        /** The store lacks it, and an application is deployed with a value that overrides its packaged files. */
         OVERRIDDEN
     }
 

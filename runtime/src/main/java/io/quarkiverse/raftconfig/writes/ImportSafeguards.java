@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param rejectsUnused whether the application must use each name that gets a new value
  * @param source rejects the import if it overwrites changes that are not from this source; null allows that
  * @param keepsOverrides whether it must not replace a value that somebody has overridden for a deployment
- * @param overrides of that kind that are known before the write, so that one rejection lists all drift
+ * @param overrides such values that were found before the write, so that one rejection lists all drift
  */
 public record ImportSafeguards(long removalsMax, boolean rejectsUnused, @Nullable ImportSource source, boolean keepsOverrides,
         List<ImportDrift> overrides) {

@@ -7,8 +7,8 @@ import io.smallrye.mutiny.Uni;
 
 /**
  * Replaces {@link Uni#emitOn} for a result that may be a rejection. If the subscriber cancels while a failure waits for the
- * executor, as it does when a client closes its connection, Mutiny logs that failure as an error. It discards an item without a
- * word, so here a failure waits as an item.
+ * executor, as it does when a client closes its connection, Mutiny logs that failure as an error. Mutiny discards an item
+ * silently, so this class passes a failure to the executor as an item.
  */
 public final class ResultDelivery {
     private ResultDelivery() {

@@ -15,9 +15,8 @@ import io.quarkiverse.raftconfig.properties.state.TokenScope;
 
 /**
  * Decides whether a secret with one profile makes the same name secret with another one. {@code %staging.stripe.key} does that
- * for {@code %orders.stripe.key}. {@code %billing.stripe.key} does not: otherwise one team could find the names of another one,
- * and hide its values. Only tokens and running builds show which profiles are applications.
- * Not thread-safe.
+ * for {@code %orders.stripe.key}. {@code %billing.stripe.key} does not: otherwise one team could find the names of another
+ * team, and hide its values. Only tokens and running builds show which profiles are applications. Not thread-safe.
  */
 final class SecretInheritance {
     private final PublishedState state;
@@ -32,8 +31,9 @@ final class SecretInheritance {
     }
 
     /**
-     * Whether {@code name} inherits from {@code profile}: that is not the name of an application, and some application reads
-     * both. An application that is down may be unknown, so it is also enough that the caller may read both.
+     * Whether a secret with {@code profile} makes {@code name} secret. It does if {@code profile} is not an application, and
+     * some application reads both profiles. An application that is down may be unknown, so it is also enough that the caller
+     * may read the name of that secret.
      */
     boolean holds(String name, String profile, Predicate<String> mayRead) {
         if (builds.stream().anyMatch(it -> it.application().equals(profile))

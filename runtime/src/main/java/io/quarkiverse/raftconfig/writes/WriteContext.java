@@ -110,7 +110,7 @@ record WriteContext(PublishedState stored, SecretEncryption encryption, Clocks n
         if (!write.is(Write.Option.NOT_SECRET)) {
             return Set.of();
         }
-        // Without a key, a secret of the rules is stored in clear text too.
+        // Without a key, even a name that is secret by the rules is stored in clear text.
         Predicate<String> staysEncrypted = secretByRulesIn(write).and(name -> encryption.isOn());
         return write.changes().filter(it -> it.value() != null).map(Change::name)
                 .filter(stillSecretIn(write).and(staysEncrypted.negate())).collect(Collectors.toCollection(TreeSet::new));

@@ -29,7 +29,7 @@ enum WriteRule {
 
     /** Conditions hold now, where the write would otherwise use up its idempotency key or be sent in vain. */
     CONDITIONS(Stage.AFTER_READ),
-    /** With {@code secret=false}: it is made now and for good, by a member, and needs no approval. */
+    /** With {@code secret=false}: a member makes it, and it is neither planned nor proposed. */
     REVEALABLE(Stage.AFTER_READ),
     /** It overwrites nothing that others have changed since the last import from the source in its {@link ImportSafeguards}. */
     DRIFT(Stage.AFTER_READ),

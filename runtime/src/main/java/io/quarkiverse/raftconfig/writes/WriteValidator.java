@@ -98,7 +98,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
         return problems.isEmpty() ? values.likelyMistakes(name, value) : problems;
     }
 
-    /** The temporary write of a follower repeats such a value as its end. */
+    /** Such a value is not new: the temporary write of a follower repeats it as the value to which the property returns. */
     private static boolean isStoredOrPlanned(String name, String value, ClientVisibleState state) {
         PlannedChange planned = state.planOf(name);
         return state.get(name).filter(it -> it.value().equals(value)).isPresent()

@@ -83,7 +83,7 @@ public interface ConnectedFollowers extends TrialParticipant.Below {
     default void onNewBuilds(Runnable listener) {
     }
 
-    /** @param listener gets the starts that followers have reported, and then each later report. Replaces the last one */
+    /** @param listener gets the starts that followers have reported, and each later report. Replaces the previous listener */
     default void onStarts(Consumer<List<InstanceStart>> listener) {
     }
 }

@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
  * What a member knows about the starts of all applications (ADR 0120). It passes each report on to the other members until they
- * have acknowledged it. So all members give the same answer, also one that has just restarted. Thread-safe.
+ * have acknowledged it. So all members give the same answer, even after a restart. Thread-safe.
  */
 public final class StartReports {
     private static final long RETRY_MILLIS = 5_000;
@@ -38,9 +38,9 @@ public final class StartReports {
     private boolean isRetryDue;
 
     private static final class Recipient {
-        /** A version of the table. */
+        /** The latest version of the table that this member has acknowledged. */
         long acknowledged;
-        /** Whether it has not answered the last report, as a member of an earlier version never does. */
+        /** Whether it has not answered the last report. A member of an earlier version never answers. */
         boolean isSilent;
     }
 

@@ -136,7 +136,7 @@ public sealed interface FeedFrame {
      * From a follower, at first and after changes: how starts have ended. Members pass these on to each other, and answer with
      * an empty frame. Nodes of an earlier version ignore it.
      *
-     * @param own the start of the follower that sends it; null if there is no news of that
+     * @param own the start of the follower that sends it; null if it has not changed since the last report
      * @param others those that other nodes have reported to the sender
      */
     record Starts(@Nullable InstanceStart own, List<InstanceStart> others) implements FeedFrame {

@@ -254,8 +254,8 @@ public final class FeedProtocol {
 
     public void closed(long now, long link) {
         FollowerFeed feed = feeds.remove(link);
-        // The system closes the connections of a killed process at once. Silence rather means that the network has failed, and
-        // healthy followers leave a source that has referred them, or whose state nobody confirms.
+        // The operating system closes the connections of a killed process at once, so a timeout more likely means a network
+        // failure. Healthy followers also leave a source that has referred them elsewhere, or whose state is not confirmed.
         if (feed != null && !feed.isOver(now) && !feed.isReferred() && status != null
                 && now - status.confirmedAtMillis() <= FeedTiming.AGE_MILLIS_MAX / 2) {
             census.lost(now, link);

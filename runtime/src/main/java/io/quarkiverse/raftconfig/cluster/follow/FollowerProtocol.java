@@ -133,7 +133,7 @@ public final class FollowerProtocol {
         ownCondition = condition;
     }
 
-    /** Sets how the start of the application on this node stands. Reported at the next step, and to each later source. */
+    /** Sets the current outcome of this application's start. It is reported at the next step, and to each later source. */
     public void reportStart(InstanceStart start) {
         FeedStatus status = feedStatus();
         if (ownStart == null && status != null) {

@@ -50,7 +50,7 @@ public interface Node {
     void reportConstraints(BuildConstraints buildConstraints);
 
     /**
-     * Reports to the members how the start of the application on this node stands.
+     * Reports to the members the current outcome of the start of the application on this node.
      *
      * @return completes when the report is sent, or can't be sent now
      */

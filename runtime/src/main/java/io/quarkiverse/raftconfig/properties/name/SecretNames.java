@@ -9,8 +9,7 @@ import java.util.stream.Stream;
 /**
  * Recognizes the names of secrets by their words, whatever separates them: {@code api-key}, {@code api_key}, {@code apiKey} and
  * {@code OPENAI_API_KEY} are the same. What only describes a secret, such as its length, is not one. Nor is a setting of
- * Quarkus
- * that only has such a word in the name of its group, its client or its cache.
+ * Quarkus that has such a word only in the name of its group, its client or its cache.
  * <p>
  * An import asks for thousands of names. So this reads a name once, and needs no regular expressions, which try each of their
  * alternatives at each character.
@@ -41,10 +40,10 @@ public final class SecretNames {
 
     /** The last words of secrets that have none of the usual words. Elsewhere in a name they mean something else. */
     private static final Set<String> LAST_WORDS = Set.of("psk", "pepper", "salt", "bearer", "authorization", "dsn", "mnemonic");
-    /** The same, for the words before a last {@code key}. */
+    /** The words that make a name secret if they precede its last word {@code key}, as in {@code hmac-key}. */
     private static final Set<String> LAST_KEYS = Set.of("aes", "app", "auth", "client", "consumer", "crypto", "decryption",
             "deploy", "hmac", "jwt", "keystore", "sign", "signature", "ssh", "subscription", "webhook");
-    /** The same, for several words. */
+    /** Endings of several words that make a name secret. */
     private static final List<String> ENDINGS = List.of(" auth user info", " auth userinfo", " basic auth", " psk value");
     /** These say where credentials come from. */
     private static final List<String> PROVIDERS = List.of(" credentials provider", " credentials provider name",
@@ -122,7 +121,7 @@ public final class SecretNames {
         return !VALUES.contains(last) && !isSecret("", last) && !endsLikeSecret(words) && !haveSecretWord(others);
     }
 
-    /** By the words in all segments. Earlier versions have no other rule. */
+    /** Whether the words in any segment of {@code name} are those of a secret. Earlier versions have no other rule. */
     static boolean haveSecretWord(String name) {
         String plain = ParsedName.of(name).unquoted();
         if (!hasOne(HINTS, plain.toLowerCase(Locale.ROOT))) {

@@ -107,7 +107,7 @@ public final class ConfigState {
         shownMillis = command.stamp().hasShownTime() ? command.stamp().shownMillis() : timeMillis;
         keys = keys.withoutExpired(timeMillis, command.stamp().keysAgeMillis());
         if (command.stamp().secrecy() != Secrecy.UNMARKED && !secretMarks.areStored()) {
-            // Until now, a member that has run for longer may have known more of them.
+            // Members may differ in the marks that were not stored, so all of them derive the marks from the state again.
             secretMarks = SecretMarks.foundIn(snapshot()).stored();
         }
         Outcome outcome = decide(command);

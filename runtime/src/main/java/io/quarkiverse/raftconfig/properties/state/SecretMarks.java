@@ -30,8 +30,8 @@ import io.quarkiverse.raftconfig.properties.name.SecretNames;
  * Below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#SECRET_MARKS} the marks are not stored, and a member that starts
  * finds them in the history. Followers have none. What changes the marks is part of the format.
  *
- * @param byKey by {@link #keyOf}, whether the name is secret
- * @param countByProfile the profile is empty for none
+ * @param byKey whether each name is secret, by its {@link #keyOf key}
+ * @param countByProfile the number of marks of each profile; names without a profile count under the empty text
  * @param areStored whether they are part of the replicated state
  */
 public record SecretMarks(TreePMap<String, Boolean> byKey, TreePMap<String, Integer> countByProfile, boolean areStored) {
@@ -43,7 +43,7 @@ public record SecretMarks(TreePMap<String, Boolean> byKey, TreePMap<String, Inte
     /** No name has it, and it sorts before all characters of names. */
     private static final char STEM_END = '\n';
 
-    /** Those that the current and the earlier values of {@code state} show. */
+    /** The marks for the encrypted values in {@code state} and in its history. */
     static SecretMarks foundIn(PublishedState state) {
         Stream<Property> earlier = state.history().newestFirst().stream().flatMap(it -> it.changes().stream())
                 .map(PropertyChange::before).filter(Objects::nonNull);
@@ -136,7 +136,7 @@ public record SecretMarks(TreePMap<String, Boolean> byKey, TreePMap<String, Inte
                 .map(ParsedName.Segment::text).collect(Collectors.joining("."));
     }
 
-    /** How many an image has. */
+    /** The number of marks in an image of the state. */
     public int storedCount() {
         return areStored ? byKey.size() : 0;
     }

@@ -193,7 +193,7 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
 
     /** What a command does to the {@link SecretMarks}. */
     public enum Secrecy {
-        /** They are not stored, because the feature level is too low. */
+        /** The marks are not stored, because the feature level is too low. */
         UNMARKED,
         /** Its encrypted values mark their names as secret. */
         MARKED,

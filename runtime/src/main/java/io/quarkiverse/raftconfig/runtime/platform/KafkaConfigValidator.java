@@ -24,7 +24,7 @@ public class KafkaConfigValidator implements ExtensionConfigValidator {
     public List<ValueRule> values() {
         return List.of(
                 new ValueRule(CLIENT_OR_CHANNEL + "bootstrap[._]servers", BROKERS, KafkaConfigValidator::areAddresses),
-                // Quarkus passes an empty value on to the client. A channel falls back to this one instead.
+                // Quarkus passes an empty value on to the client. A channel with an empty value uses this setting instead.
                 new ValueRule("(?i)kafka.bootstrap[._]servers", BROKERS, brokers -> !brokers.isBlank()).alsoForEmptyValues(),
                 // Clients before 4.2 accept empty elements, but the stored value must also work after an upgrade.
                 new ValueRule(CLIENT_OR_CHANNEL + namesOfLists(),

@@ -91,8 +91,8 @@ public final class NextStartSimulator {
     }
 
     /**
-     * The declared properties that get exactly this value from {@code name}, by an expression or as a former name. Never
-     * blocks, so it may miss a dependency that has not been recorded yet.
+     * The declared properties that get exactly this value from {@code name}, by an expression or because {@code name} is their
+     * former name. Never blocks, so it may miss a dependency that has not been recorded yet.
      */
     public List<String> propertiesTaking(String name, String value) {
         List<String> declared = dependents.of(ParsedName.of(name).withoutProfile()).stream().map(Schema::withoutWildcards)

@@ -339,8 +339,8 @@ public final class RaftConfigSource implements ConfigSource {
     }
 
     /**
-     * Calls {@code reader} on this thread while this source shows the state of {@code valueRead}. That then knows all
-     * properties whose change can outdate the result.
+     * Calls {@code reader} on this thread while this source shows the state of {@code valueRead}. Afterwards,
+     * {@code valueRead} knows all properties whose change can outdate the result.
      */
     <T> T read(LiveValueRead valueRead, Supplier<T> reader) {
         // A write of one of these can hide or show another.

@@ -83,7 +83,7 @@ public final class PropertyUsageAnalyzer {
         return effect == ChangeEffect.UNUSED && mayBeListed(name) ? ChangeEffect.UNKNOWN : effect;
     }
 
-    /** Whether code may find {@code name} by listing the names. Those that a mapping lacks are not listed. Never blocks. */
+    /** Whether code may find {@code name} by listing the names. An unknown name below a mapping is not listed. Never blocks. */
     private boolean mayBeListed(String name) {
         return schema.listsNames() && !names.isProtected(name) && schema.notMappedBy(name).isEmpty();
     }

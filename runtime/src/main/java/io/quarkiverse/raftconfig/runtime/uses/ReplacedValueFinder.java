@@ -31,10 +31,10 @@ public final class ReplacedValueFinder {
     private final Shown shown;
     private final Map<String, Boolean> packagedPaths = new HashMap<>();
 
-    /** Which values the receiver may see, besides that none is a secret. */
+    /** Which values the receiver may see. It never sees a secret. */
     public enum Shown {
         NONE,
-        /** As {@link DeployedValues#isHidden} without the environment. */
+        /** All except those of the environment, as in {@link DeployedValues#isHidden}. */
         PACKAGED,
         ALL
     }

@@ -40,7 +40,7 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
  * @param before the properties that the file was compared with
  * @param confirmed as in {@link ImportSourceMarks.Marked}
  * @param drift that the import keeps, skips or overwrites. The write finds any other drift, and is rejected
- * @param overrides that the whole file would replace
+ * @param overrides the values of deployments that the whole file would replace
  */
 record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff diff, List<Change> confirmed,
         @Nullable String comment, List<ImportDrift> drift, List<ImportDrift> overrides, List<String> missingSecrets) {

@@ -82,8 +82,8 @@ public record CheckRequest(Topic topic, long revision, List<Change> changes, Lis
     }
 
     /**
-     * The request that an application checks: the secrets that it can read are in the place of their placeholders. It must not
-     * leave its node.
+     * The request that an application checks: each secret that the application can read replaces its placeholder. The result
+     * has secrets in clear text, so it must not leave this node.
      *
      * @param decrypter as for {@link #replacingSecretValues}
      */

@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.cluster.ask.model;
 import java.util.Comparator;
 
 /**
- * One start of one instance of an application. It has no message of an exception, because that may contain a secret.
+ * One start of one instance of an application. It has no exception message, because that may contain a secret.
  *
  * @param id random
  * @param revision of the stored values with which it began
@@ -17,9 +17,9 @@ public record InstanceStart(long id, ApplicationBuild build, String node, long r
     public static final Comparator<InstanceStart> ORDER = Comparator.comparingLong(InstanceStart::revision)
             .thenComparingLong(InstanceStart::beganAtMillis).thenComparingLong(InstanceStart::id);
 
-    /** The first two are provisional. An instance reports only one of the others. */
+    /** {@link #OPEN} and {@link #LOST} are provisional. An instance reports at most one of the other outcomes. */
     public enum Outcome {
-        /** The instance starts, or has not run long enough yet. */
+        /** The instance is starting, or has not run long enough yet. */
         OPEN,
         /** Its connection has ended while the outcome was open. It was killed, unless it connects again. */
         LOST,
@@ -45,7 +45,7 @@ public record InstanceStart(long id, ApplicationBuild build, String node, long r
         return new InstanceStart(id, build, node, revision, beganAtMillis, nextLink, outcome);
     }
 
-    /** Whether this is later news than {@code known}, about the same start. Reports may arrive in any order. */
+    /** Whether this report is newer than {@code known}, which is about the same start. Reports may arrive in any order. */
     public boolean replaces(InstanceStart known) {
         boolean linkDecides = !outcome.isFinal() && !known.outcome.isFinal() && link != known.link;
         return linkDecides ? link > known.link : outcome.compareTo(known.outcome) > 0;

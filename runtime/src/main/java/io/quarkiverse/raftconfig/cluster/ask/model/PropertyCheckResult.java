@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param whyUnused the message for {@code unused=reject}; null if the application may use the name
  * @param isEffective whether it uses the stored value now; false in the result for a write
  * @param rejectedBy the places that can't use the stored value; empty in the result for a write
- * @param replaced by the new value; null if it replaces no different deployed value
+ * @param replaced the deployed value that the new value replaces; null if there is none, or if both are equal
  */
 public record PropertyCheckResult(PropertyUsage usage, boolean needsRestart, @Nullable String whyUnknown,
         @Nullable String whyUnused,

@@ -66,7 +66,7 @@ final class FeedServer implements ConnectedFollowers {
     private Runnable onNewBuilds = () -> {
     };
     private @Nullable Consumer<List<InstanceStart>> onStarts;
-    /** The version of the starts that {@link #onStarts} has got. */
+    /** The version of the starts that {@link #onStarts} has received. */
     private long passedStarts;
     private volatile boolean stopped;
     // Views of the census, for other threads.
@@ -185,7 +185,7 @@ final class FeedServer implements ConnectedFollowers {
         }
     }
 
-    /** Not after the stop, which ends the links of healthy followers too. */
+    /** Does nothing once this server has stopped, because the stop also closes the links of healthy followers. */
     private void passStartsOn() {
         StartTable starts = feedProtocol.census().starts();
         if (onStarts != null && !stopped && starts.version() != passedStarts) {

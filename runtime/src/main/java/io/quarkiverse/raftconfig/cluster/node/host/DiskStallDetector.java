@@ -6,8 +6,8 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
  * Logs and reports a disk that has not answered for an election timeout. The core then stops leading, and does not campaign.
  * For a disk that fails, see {@link NodeAvailability#storeFailed}. Lives on the loop.
  * <p>
- * While the whole process is paused, the disk can't answer. So the detector checks several times within its patience, and
- * begins to count again if a check comes much too late.
+ * While the whole process is paused, the disk can't answer. So the detector checks several times within the timeout, and
+ * restarts the timeout if a check comes much too late.
  */
 public final class DiskStallDetector extends NodeComponent {
     private static final int CHECKS_PER_PATIENCE = 4;

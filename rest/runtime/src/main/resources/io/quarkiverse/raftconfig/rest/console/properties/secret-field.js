@@ -3,7 +3,8 @@ import { t } from '../language/texts.js';
 import { isFlag } from './flag-controls.js';
 
 /**
- * Lets the user store a value as a secret, or replace a secret with a readable value. A store with one application has `names.secret` for that.
+ * Lets the user replace a secret with a readable value and, in a shared store, store a value as a secret. A store with one
+ * application uses `names.secret` instead.
  *
  * @param {import('../app.js').App} app
  * @param {import('../model/properties.js').Property} property
