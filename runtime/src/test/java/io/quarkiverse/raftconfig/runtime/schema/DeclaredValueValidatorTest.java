@@ -82,7 +82,7 @@ class DeclaredValueValidatorTest {
         ValueType one = ValueType.of(Boolean.class);
         for (ValueType type : List.of(list(Boolean.class.getName()), one.array(), ValueType.of("boolean").array(),
                 ValueType.of(Set.class.getName(), one))) {
-            assertThat(values(injected("a", type, false)).problemsOfBooleans("a", "on,off")).as("%s", type).isEmpty();
+            assertThat(values(injected("a", type, false)).problemsOfBooleans("a", "on,off,ja,nein,oui,non")).as("%s", type).isEmpty();
             assertThat(values(injected("a", type, false)).problemsOfBooleans("a", "on,of")).as("%s", type).hasSize(1);
         }
         ValueType map = ValueType.of(Map.class.getName(), ValueType.of(String.class), one);
@@ -98,7 +98,7 @@ class DeclaredValueValidatorTest {
         Schema schema = SchemaTextFormat
                 .read(SchemaTextFormat.write(Set.of(), List.of(injected("a", ValueType.of("boolean"), false))));
 
-        assertThat(values(schema, german).problemsOfBooleans("a", "nein")).isEmpty();
+        assertThat(values(schema, german).problemsOfBooleans("a", "falsch")).isEmpty();
     }
 
     @Test
