@@ -47,7 +47,7 @@ final class StartAttempt {
 
     private String remedy(StartFailureSuspects suspects) {
         return node.node().isFollower() ? "correct it in the store. \"raft-config status\" shows how to roll back"
-                : "correct it through the HTTP API of another replica. If no majority runs, first start one with "
+                : "correct it through the HTTP API of another replica. If no majority runs, first start a majority with "
                         + "QUARKUS_RAFT_CONFIG_STARTUP_VALUES=" + suspects.valuesBefore();
     }
 }

@@ -67,7 +67,7 @@ public final class DriftSearch {
 
     /** {@link WriteRule#OVERRIDES}. */
     static void checkOverrides(Write write, CombinedCheckResults checkResults) {
-        if (write.importSafeguards().keepsOverrides()) {
+        if (write.importSafeguards().protectsOverrides()) {
             reject(ImportDrift.overridesIn(checkResults, write.transaction().changes()));
         }
     }

@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
  * @param removalsMax how many properties it may remove
  * @param rejectsUnused whether the application must use each name that gets a new value
  * @param source rejects the import if it overwrites changes that are not from this source; null allows that
- * @param keepsOverrides whether it must not replace a value that somebody has overridden for a deployment
+ * @param protectsOverrides whether it must not replace a value that somebody has overridden for a deployment
  * @param overrides such values that were found before the write, so that one rejection lists all drift
  */
-public record ImportSafeguards(long removalsMax, boolean rejectsUnused, @Nullable ImportSource source, boolean keepsOverrides,
+public record ImportSafeguards(long removalsMax, boolean rejectsUnused, @Nullable ImportSource source, boolean protectsOverrides,
         List<ImportDrift> overrides) {
 
     public static final ImportSafeguards NONE = new ImportSafeguards(Long.MAX_VALUE, false, null, false, List.of());
 
-    public ImportSafeguards knowing(List<ImportDrift> found) {
-        return new ImportSafeguards(removalsMax, rejectsUnused, source, keepsOverrides, found);
+    public ImportSafeguards withOverrides(List<ImportDrift> found) {
+        return new ImportSafeguards(removalsMax, rejectsUnused, source, protectsOverrides, found);
     }
 }

@@ -35,7 +35,7 @@ final class SecretInheritance {
      * some application reads both profiles. An application that is down may be unknown, so it is also enough that the caller
      * may read the name of that secret.
      */
-    boolean holds(String name, String profile, Predicate<String> mayRead) {
+    boolean inherits(String name, String profile, Predicate<String> mayRead) {
         if (builds.stream().anyMatch(it -> it.application().equals(profile))
                 || scopes().anyMatch(it -> it.application().equals(profile))) {
             return false;

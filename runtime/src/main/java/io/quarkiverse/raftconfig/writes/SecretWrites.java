@@ -96,7 +96,7 @@ final class SecretWrites {
         return nodeClient.raisingFeatureLevel(FeatureLevel.SECRET_MARKS, deadline).thenApply(obstacle -> {
             if (!obstacle.isEmpty()) {
                 throw WriteErrors.refused("secret",
-                        ReasonCode.NOT_POSSIBLE.of("can't be false yet, so nothing was written: " + obstacle));
+                        ReasonCode.NOT_POSSIBLE.of("can be false only at feature level 8, so nothing was written: " + obstacle));
             }
             return transaction.stamped(transaction.stamp().with(Transaction.Secrecy.REVEALED));
         });

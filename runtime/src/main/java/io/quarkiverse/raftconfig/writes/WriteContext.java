@@ -101,7 +101,7 @@ record WriteContext(PublishedState stored, SecretEncryption encryption, Clocks n
         SecretInheritance inheritance = new SecretInheritance(stored, builds);
         return stored.encryptedNames().or(storedName -> {
             String name = InternalNames.propertyOf(storedName);
-            return stored.isMarkedSecret(name, maps.contains(name), profile -> inheritance.holds(name, profile, mayRead));
+            return stored.isMarkedSecret(name, maps.contains(name), profile -> inheritance.inherits(name, profile, mayRead));
         });
     }
 

@@ -503,7 +503,7 @@ public final class FollowerProtocol {
             return;
         }
         InstanceStart start = ownStart == null || isStartReported || !status.cluster().equals(clusterAtStart) ? null
-                : ownStart.over(upstream.link);
+                : ownStart.withLink(upstream.link);
         StartTable below = feedProtocol.census().starts();
         List<InstanceStart> others = below.since(reportedStarts);
         isStartReported = true;

@@ -64,7 +64,7 @@ class StartTableTest {
         assertThat(table.failures(StartTable.RECONNECT_MILLIS - 1, true)).isEmpty();
         assertThat(table.failures(StartTable.RECONNECT_MILLIS, true)).hasSize(1);
 
-        table.add(0, lost.over(2).with(OPEN));
+        table.add(0, lost.withLink(2).with(OPEN));
         assertThat(table.failures(StartTable.RECONNECT_MILLIS, true)).isEmpty();
     }
 
@@ -77,7 +77,7 @@ class StartTableTest {
             for (int id = 0; id < 50; id++) {
                 InstanceStart start = new InstanceStart(id, ORDERS, "n", random.nextInt(5), random.nextInt(9), 1, OPEN);
                 Outcome last = random.nextInt(40) == 0 ? GOOD : List.of(LOST, STOPPED, FAILED).get(random.nextInt(3));
-                reports.addAll(List.of(start, start.with(LOST), start.over(2), start.over(2).with(last)));
+                reports.addAll(List.of(start, start.with(LOST), start.withLink(2), start.withLink(2).with(last)));
             }
             reports.forEach(it -> table.add(0, it));
 

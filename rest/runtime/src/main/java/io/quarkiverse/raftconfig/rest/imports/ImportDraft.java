@@ -124,7 +124,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         WriteRequest request = file.request();
         List<Change> all = Stream.concat(diff.changes().stream(), confirmed.stream()).toList();
         return request.write(ImportWrite.KIND, request.transaction(comment, all).expecting(before.revision()))
-                .withImportSafeguards(file.options().safeguards().knowing(overrides));
+                .withImportSafeguards(file.options().safeguards().withOverrides(overrides));
     }
 
     ObjectNode addTo(ObjectNode view) {

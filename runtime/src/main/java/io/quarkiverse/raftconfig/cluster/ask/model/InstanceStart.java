@@ -41,7 +41,7 @@ public record InstanceStart(long id, ApplicationBuild build, String node, long r
         return new InstanceStart(id, build, node, revision, beganAtMillis, link, next);
     }
 
-    public InstanceStart over(long nextLink) {
+    public InstanceStart withLink(long nextLink) {
         return new InstanceStart(id, build, node, revision, beganAtMillis, nextLink, outcome);
     }
 
