@@ -53,7 +53,8 @@ public final class SecretNames {
     private static final Set<String> VERBS = Set.of("allow", "cache", "decrypt", "include", "require", "split", "use",
             "validate", "verify");
     /** The last words that say nothing by themselves, as in {@code credentials.jwt.key}. */
-    private static final Set<String> VALUES = Set.of("value", "key", "keys", "id");
+    private static final Set<String> VALUES = Set.of("value", "key", "keys", "id", "base64", "config", "content", "data",
+            "json", "pem", "string", "text");
     /** The segments of Quarkus after which users choose the name. */
     private static final List<String> MAPS = List.of("claims", "config", "configuration", "env", "headers", "keys", "params",
             "passwords", "placeholders", "properties", "secrets", "tokens", "users", "vars");
@@ -112,13 +113,21 @@ public final class SecretNames {
             return true;
         } else if (words.isEmpty() || !setting.equals(String.join("-", words)) || MAPS.contains(group.get(group.size() - 1))) {
             return false;
-        } else if (VERBS.contains(words.get(0)) || words.contains("allow")) {
-            return true;
         }
         // A token or credentials may only be what the setting is about, as in token-cache-time-to-live.
+        if (haveSecretWord(setting.replace("token", "").replace("credential", "")) || isEntryOfSecret(group, words)) {
+            return false;
+        }
         String last = words.get(words.size() - 1);
-        String others = setting.replace("token", "").replace("credential", "");
-        return !VALUES.contains(last) && !isSecret("", last) && !endsLikeSecret(words) && !haveSecretWord(others);
+        return VERBS.contains(words.get(0)) || words.contains("allow")
+                || (!VALUES.contains(last) && !isSecret("", last) && !endsLikeSecret(words));
+    }
+
+    /** True for {@code password.prod}, but not for {@code client-secret.method} or {@code token.age}. */
+    private static boolean isEntryOfSecret(List<String> group, List<String> setting) {
+        int last = group.size() - 1;
+        return setting.size() == 1 && !ATTRIBUTES.contains(setting.get(0)) && !setting.get(0).equals("method") && last > 0
+                && !hasToken(group.get(last)) && isSecret(group.get(last - 1), group.get(last));
     }
 
     /** Whether the words in any segment of {@code name} are those of a secret. Earlier versions have no other rule. */

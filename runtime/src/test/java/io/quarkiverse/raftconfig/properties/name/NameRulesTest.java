@@ -180,6 +180,15 @@ class NameRulesTest {
         assertThat(NameRules.DEFAULTS.isSecret(name)).isTrue();
     }
 
+    /** Earlier versions have hidden these, and none is a number, a duration, a switch or an enum. */
+    @ParameterizedTest
+    @ValueSource(strings = { "quarkus.acme.password.prod", "quarkus.acme.api-key.primary", "quarkus.acme.private-key.pem",
+            "quarkus.acme.credentials.eu", "quarkus.acme.credentials-json", "quarkus.acme.credentials.jwt.pem",
+            "quarkus.acme.token-string", "quarkus.acme.cache-password", "quarkus.messaging.incoming.orders.sasl.jaas.config" })
+    void textsOfSecretsBelowQuarkusAreSecret(String name) {
+        assertThat(NameRules.DEFAULTS.isSecret(name)).isTrue();
+    }
+
     /** Members don't know the types that other applications declare. */
     @ParameterizedTest
     @ValueSource(strings = { "%orders.quarkus.cache.caffeine.oauth2-client-credentials.expire-after-write",
