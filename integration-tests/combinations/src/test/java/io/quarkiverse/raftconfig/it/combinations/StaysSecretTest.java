@@ -73,6 +73,15 @@ class StaysSecretTest {
     }
 
     @Test
+    void aSecretWithTheNameOfAnApplicationDoesNotPreventItsToken() {
+        send(put("orders", 1).query("secret", true));
+        send(new Exchange("DELETE", "properties/orders"));
+
+        assertThat(installation.send(installation.leader(), new Exchange("POST", "applications/orders/tokens")).isSuccess())
+                .isTrue();
+    }
+
+    @Test
     void aFollowerCanNotStoreClearTextForIt() {
         // given
         WiredNode orders = installation.startOrders();
