@@ -37,7 +37,7 @@ final class StartAttempt {
     /** If the application ends before it has started, logs what to do in case a replicated value is the cause. */
     void explainFailure() {
         StateWithTrial read = first;
-        if (read != null && read.revision() > 0) {
+        if (read != null && read.revision() > 0 && !StartReporter.endsAfterInitTasks()) {
             StartFailureSuspects suspects = StartFailureSuspects.of(read.committed(),
                     name -> isRead.test(name) && !node.nameRules().isProtected(name),
                     node.lastStart().revision());

@@ -22,6 +22,7 @@ import io.quarkus.arc.Arc;
 import io.quarkus.runtime.ApplicationLifecycleManager;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.QuarkusApplication;
+import io.quarkus.runtime.init.InitializationTaskRecorder;
 
 /** Decides how the start of the application has ended, and reports that to the store (ADR 0120). Thread-safe. */
 final class StartReporter {
@@ -87,7 +88,7 @@ final class StartReporter {
 
     private synchronized CompletionStage<Void> lastReport() {
         if (open != null) {
-            report(endsByItself() ? Outcome.FAILED : Outcome.STOPPED);
+            report(endsByItself() && !endsAfterInitTasks() ? Outcome.FAILED : Outcome.STOPPED);
         }
         return sent;
     }
@@ -98,6 +99,15 @@ final class StartReporter {
             open = outcome.isFinal() ? null : start;
             NodeEventLoop.unlessStopped(() -> sent = node.node().reportStart(start.with(outcome)));
         }
+    }
+
+    /**
+     * With {@code quarkus.init-and-exit}, Quarkus aborts the start on purpose when Flyway and the other tasks have succeeded.
+     * Only the thread that waits for that end shows it.
+     */
+    static boolean endsAfterInitTasks() {
+        return Thread.getAllStackTraces().values().stream().flatMap(Arrays::stream)
+                .anyMatch(frame -> frame.getClassName().startsWith(InitializationTaskRecorder.class.getName()));
     }
 
     /** Quarkus does not distinguish a signal from a call of {@code System.exit}, but the threads do. */

@@ -47,6 +47,15 @@ class ReportedStartsIT {
         List.of(old, next).forEach(it -> it.set("QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN", token.path("token").asText()));
         start(old);
 
+        // when a job only runs the tasks before a start, as for Flyway
+        next.set("QUARKUS_INIT_AND_EXIT", "true");
+        runUntilItEnds();
+        next.unset("QUARKUS_INIT_AND_EXIT");
+
+        // then that is no failure
+        assertThat(next.logTail(200)).doesNotContain("RAFTCFG01226");
+        assertThat(failedStarts("admin")).isEmpty();
+
         // when another one is stopped in order just after its start, and then does not start with a stored value
         start(next);
         next.stop();
