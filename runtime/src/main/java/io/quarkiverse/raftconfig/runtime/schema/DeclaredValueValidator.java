@@ -148,7 +148,7 @@ public final class DeclaredValueValidator {
         }
         Object converted;
         try {
-            converted = converter.convert(value);
+            converted = ConversionLog.muting(() -> converter.convert(value));
         } catch (InvalidValue e) {
             return List.of(ReasonCode.INVALID_VALUE.of(String.valueOf(e.getMessage())));
         } catch (RuntimeException e) {

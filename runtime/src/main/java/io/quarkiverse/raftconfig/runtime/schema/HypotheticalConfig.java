@@ -88,7 +88,7 @@ public final class HypotheticalConfig {
 
     /** Calls {@code reader} on this thread while the configuration has the stored values of {@code state}. */
     public <T> T showing(HypotheticalState state, Supplier<T> reader) {
-        return source.showing(state, () -> SecretKeys.doUnlocked(reader));
+        return ConversionLog.muting(() -> source.showing(state, () -> SecretKeys.doUnlocked(reader)));
     }
 
     /** Within {@link #showing}, hides the stored values of {@code names} from {@code work}. */

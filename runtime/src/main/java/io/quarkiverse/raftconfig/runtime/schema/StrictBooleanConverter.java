@@ -15,7 +15,7 @@ import io.smallrye.config.Converters;
  * @param lenient the application's converter for booleans
  */
 record StrictBooleanConverter(Converter<Boolean> lenient) implements Converter<Boolean> {
-    private static final Set<String> FALSE = Set.of("false", "no", "n", "off", "0", "nein", "non");
+    private static final Set<String> FALSE = Set.of("false", "no", "n", "off", "0", "nein", "não", "non");
 
     /** False if the application has registered a converter of its own, which may know other words. */
     static boolean canWrap(Converter<Boolean> converter) {

@@ -20,6 +20,7 @@ import org.eclipse.microprofile.config.spi.Converter;
 import org.hibernate.validator.constraints.LuhnCheck;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.smallrye.config.PropertiesConfigSource;
@@ -67,7 +68,7 @@ class DeclaredValueValidatorTest {
     void aNewBooleanIsAWordThatIsReadAsTrueOrItsOpposite() {
         DeclaredValueValidator values = values(injected("a", ValueType.of("boolean"), false));
 
-        for (String word : List.of("true", "yes", "Y", "On", "1", "FALSE", "no", "n", " off ", "0")) {
+        for (String word : List.of("true", "yes", "Y", "On", "1", "ja", "FALSE", "no", "n", " off ", "0", "nein", "NÃO")) {
             assertThat(values.problemsOfBooleans("a", word)).as(word).isEmpty();
         }
         for (String word : List.of("ture", "flase", "enabled", "2", "\"true\"")) {
@@ -78,11 +79,23 @@ class DeclaredValueValidatorTest {
     }
 
     @Test
-    void soIsABooleanInAContainer() {
+    void aWordThatIsOnlyCheckedIsNotLogged() {
+        DeclaredValueValidator values = values(injected("a", ValueType.of("boolean"), false));
+        try (Logged logged = Logged.by("io.smallrye.config")) {
+            values.problems("a", "canary");
+            values.problemsOfBooleans("a", "canary");
+            new SmallRyeConfigBuilder().build().requireConverter(Boolean.class).convert("read by the application");
+
+            assertThat(logged.messages()).singleElement().asString().contains("read by the application");
+        }
+    }
+
+    @Test
+    void aBooleanInAContainerIsCheckedLikeASingleOne() {
         ValueType one = ValueType.of(Boolean.class);
         for (ValueType type : List.of(list(Boolean.class.getName()), one.array(), ValueType.of("boolean").array(),
                 ValueType.of(Set.class.getName(), one))) {
-            assertThat(values(injected("a", type, false)).problemsOfBooleans("a", "on,off,ja,nein,oui,non")).as("%s", type).isEmpty();
+            assertThat(values(injected("a", type, false)).problemsOfBooleans("a", "on,off")).as("%s", type).isEmpty();
             assertThat(values(injected("a", type, false)).problemsOfBooleans("a", "on,of")).as("%s", type).hasSize(1);
         }
         ValueType map = ValueType.of(Map.class.getName(), ValueType.of(String.class), one);
