@@ -123,7 +123,7 @@ public class ApiResource {
                 disk, settings);
         this.callers = new CallerReads();
         this.schema = new SchemaReads(usageReporter, values);
-        this.applicationList = new ApplicationList(node, client.validator().names());
+        this.applicationList = new ApplicationList(node);
         this.applications = new ApplicationReads(node, usageReporter.names());
         this.tokens = new ApplicationTokens(node, client, tokenSettings);
         this.effective = new EffectiveValueReads(node, client, usageReporter, components,

@@ -61,6 +61,7 @@ class ReportedStartsIT {
         next.stop();
         put("%25billing.size", "1");
         put("bank.password", "canary");
+        put("%25orders.quarkus.datasource.jdbc.url", "jdbc:postgresql://127.0.0.1/typo");
         put("%25orders.opening.fails-by", "exception");
         runUntilItEnds();
 
@@ -86,11 +87,13 @@ class ReportedStartsIT {
         assertThat(ask("admin", "GET", "/q/metrics", null).body()).contains("raft_config_starts_failed 4.0");
         String status = shell.run("raft-config status").success();
         assertThat(status).contains("4 starts of orders have failed", "%orders.opening.fails-by", "bank.password")
+                .contains("%orders.quarkus.datasource.jdbc.url")
                 .doesNotContain("needs a restart", "billing", "canary");
 
         // and the user sees that there are other changes, but neither their names nor a rollback
         JsonNode limited = failedStarts("ben").at("/0/lastGood");
-        assertThat(limited.findValuesAsText("name")).containsExactly("%orders.opening.fails-by");
+        assertThat(limited.findValuesAsText("name")).containsExactly("%orders.opening.fails-by",
+                "%orders.quarkus.datasource.jdbc.url");
         assertThat(limited.path("complete").asBoolean()).isFalse();
         assertThat(limited.path("rollbackPrefixes")).isEmpty();
 

@@ -13,7 +13,6 @@ import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
@@ -25,7 +24,7 @@ import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.smallrye.mutiny.Uni;
 
 /** Lists the running applications, and those whose starts fail. */
-public record ApplicationList(Node node, NameRules names) {
+public record ApplicationList(Node node) {
 
     public Uni<ResponseBuilder> read(ApiCall call) {
         Caller caller = Caller.of(call);
@@ -40,7 +39,7 @@ public record ApplicationList(Node node, NameRules names) {
     }
 
     private void addFailedStarts(ArrayNode list, Caller caller) {
-        FailedStartViews views = new FailedStartViews(node.state().visible(), names, caller.rights());
+        FailedStartViews views = new FailedStartViews(node.state().visible(), caller.rights());
         MembershipOperations.requireMember(node).applications().starts().failures().stream()
                 .filter(failed -> maySee(caller, failed.latest().build())).map(views::view).forEach(list::add);
     }

@@ -11,7 +11,6 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedStarts;
 import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
-import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.rest.access.Rights;
@@ -19,7 +18,7 @@ import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.Json;
 
 /** Shows one caller the failed starts of an application, with the names of the properties that may have caused them. */
-record FailedStartViews(ClientVisibleState state, NameRules names, Rights rights) {
+record FailedStartViews(ClientVisibleState state, Rights rights) {
 
     private static final int CHANGES_MAX = 100;
 
@@ -40,8 +39,9 @@ record FailedStartViews(ClientVisibleState state, NameRules names, Rights rights
         return view;
     }
 
+    /** Names that are protected on this node count too, because the application may have opened them. */
     private Map<String, Revision> differingFrom(long revision, ApplicationBuild build) {
-        return state.differingFrom(revision, name -> build.mayRead(ParsedName.of(name).profile()) && !names.isProtected(name));
+        return state.differingFrom(revision, name -> build.mayRead(ParsedName.of(name).profile()));
     }
 
     private void addChanges(ObjectNode view, InstanceStart good) {
