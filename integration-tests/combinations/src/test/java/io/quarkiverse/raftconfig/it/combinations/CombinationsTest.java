@@ -51,16 +51,13 @@ class CombinationsTest {
         A_LATER_BEGIN_IS_NOT_TRIED(400, "trial", it -> it.timing().beginsLater() && it.safeguard() == TRIED),
         ONLY_MEMBERS_BEGIN_TRIALS(422, "on a member", it -> it.through() == FOLLOWER && it.safeguard() == TRIED),
         ONLY_MEMBERS_TAKE_PROPOSALS(409, "to a member", it -> it.through() == FOLLOWER && needsApproval(it)),
-        AN_OBJECTION_ENDS_A_TRIAL(422, "orders-follower: can't read",
-                it -> it.value() == UNUSABLE && it.name().isSecret() && it.safeguard() == TRIED),
         // followers.md
         FOLLOWERS_WRITE_NO_SECRETS(422, "can't write secrets",
                 it -> it.through() == FOLLOWER && it.name().isSecret() && sendsValue(it)),
         // checks.md
         ONLY_MEMBERS_KNOW_WHAT_OTHERS_USE(422, "through a member",
                 it -> it.through() == FOLLOWER && it.name() == Name.OWN_OF_FOLLOWER && it.pipeline() == Pipeline.GUARDED),
-        OTHER_APPLICATIONS_CHECK_ALL_BUT_SECRETS(422, "application orders",
-                it -> it.value() == UNUSABLE && !it.name().isSecret());
+        OTHER_APPLICATIONS_CHECK_THE_VALUE(422, "application orders", it -> it.value() == UNUSABLE);
 
         private final int status;
         private final String reason;
