@@ -110,6 +110,7 @@ class ReportedStartsIT {
     }
 
     private Replica orders(String id) {
+        Cluster.delete(DIRECTORY.resolve(id));
         Replica instance = new Replica(id, Ports.free(), DIRECTORY.resolve(id), ThreeReplicas.app(), LongLimits.JVM,
                 Map.of("quarkus.raft-config.follow", StoreMembers.followed(store)));
         instance.unset("quarkus.raft-config.data-dir");
