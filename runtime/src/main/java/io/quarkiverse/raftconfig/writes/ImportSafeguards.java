@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param protectsOverrides whether it must not replace a value that somebody has overridden for a deployment
  * @param overrides such values that were found before the write, so that one rejection lists all drift
  */
-public record ImportSafeguards(long removalsMax, boolean rejectsUnused, @Nullable ImportSource source, boolean protectsOverrides,
+public record ImportSafeguards(long removalsMax, boolean rejectsUnused, @Nullable ImportSource source,
+        boolean protectsOverrides,
         List<ImportDrift> overrides) {
 
     public static final ImportSafeguards NONE = new ImportSafeguards(Long.MAX_VALUE, false, null, false, List.of());

@@ -96,7 +96,8 @@ final class SecretWrites {
         return nodeClient.raisingFeatureLevel(FeatureLevel.SECRET_MARKS, deadline).thenApply(obstacle -> {
             if (!obstacle.isEmpty()) {
                 throw WriteErrors.refused("secret",
-                        ReasonCode.NOT_POSSIBLE.of("can be false only at feature level 8, so nothing was written: " + obstacle));
+                        ReasonCode.NOT_POSSIBLE
+                                .of("can be false only at feature level 8, so nothing was written: " + obstacle));
             }
             return transaction.stamped(transaction.stamp().with(Transaction.Secrecy.REVEALED));
         });
