@@ -119,7 +119,7 @@ class ConsoleNightIT {
         // when a new instance fails, then the first page warns, and no longer advises the restart
         Replica next = STORE.follower("billing", "billing-2");
         next.start();
-        var patiently = new LocatorAssertions.IsVisibleOptions().setTimeout(Cluster.START_TIMEOUT.toMillis());
+        var patiently = new LocatorAssertions.IsVisibleOptions().setTimeout((double) Cluster.START_TIMEOUT.toMillis());
         Locator failure = alice.find(".starts", "1 start of billing has failed since revision");
         assertThat(failure).isVisible(patiently);
         assertThat(failure).containsText("billing-2 did not start");
