@@ -87,9 +87,10 @@ final class FeedServer implements ConnectedFollowers {
 
         this.requests = requests;
         this.tick = new ReschedulableTimer(loop, () -> {
+            // This comes first, because it may close the last link, and then no tick follows.
+            serveAll();
             updateBuilds();
             passStartsOn();
-            serveAll();
         });
     }
 
