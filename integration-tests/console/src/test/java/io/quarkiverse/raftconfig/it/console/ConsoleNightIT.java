@@ -172,6 +172,10 @@ class ConsoleNightIT {
         alice.select("receipt.thanks");
         alice.value().fill("Goodbye");
         alice.sees("Needs a restart: billing");
+
+        // and which deployed value it replaces
+        alice.button("Save options…").click();
+        assertThat(alice.find("dialog li.update", "Goodbye")).containsText("Replaces the default of billing.");
     }
 
     @Test

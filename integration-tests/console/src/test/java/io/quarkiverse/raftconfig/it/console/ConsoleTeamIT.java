@@ -115,6 +115,24 @@ class ConsoleTeamIT {
     }
 
     @Test
+    void aSecretIsReplacedWithAReadableValueOnlyOnRequest() {
+        // given
+        STORE.put("alice", "bank.branch?secret=true", "Psst");
+        Visitor alice = STORE.visitor("alice").open("#/shared/properties/bank.branch");
+
+        // when
+        alice.value().fill("Main Street");
+        alice.page().getByLabel("Make readable").check();
+        alice.sees("Earlier values stay hidden.");
+        alice.button("Save").click();
+        alice.sees("bank.branch: saved");
+
+        // then
+        Assertions.assertThat(STORE.request("alice", "GET", "revisions").toString()).contains("Main Street")
+                .doesNotContain("Psst");
+    }
+
+    @Test
     void aRetirementWaitsForItsApproval() {
         // given an application with a value that needs approval
         STORE.put("alice", "%refunds.payments.limit?approval=none&comment=Start", "100");
