@@ -83,7 +83,7 @@ class CommandLineIT {
 
         List<String> printed = block("cli.md", "Read and write", 0).lines().map(it -> SHELL.runChecked(it).success()).toList();
 
-        assertThat(printed.get(0)).contains("%orders.shop.banner: ", "\"Sale\" (live)");
+        assertThat(printed.get(0)).contains("%orders.shop.banner: ", "\"Sale\" (live");
         assertThat(printed.get(1)).isEqualTo("Sale\n");
         assertThat(printed.get(2)).contains("\"20\" (live, until 20");
         assertThat(printed.get(4)).startsWith("Dry run: 1 change.").contains("- %orders.shop.banner");

@@ -33,8 +33,9 @@ class FlagsIT {
     void start() {
         shop.set("quarkus.raft-config.names.secret", "!flags.open-*");
         cluster.start();
-        // No instance runs that could reject this one.
+        // No instance runs that could reject these. The shop takes the second one for a secret.
         write("broken", "120%");
+        assertThat(shop.put("flags.new-api-token", "120%").status()).isEqualTo(201);
         for (Replica instance : orders) {
             instance.useApp(Path.of(System.getProperty("cluster.orders")));
             instance.set("quarkus.raft-config.application", "orders");
@@ -96,11 +97,11 @@ class FlagsIT {
 
     @Test
     void aWrongFlagThatIsStoredAnywayFailsAlone() {
-        // when the shop takes two flags for secrets, so that the followers can't check them
-        assertThat(shop.put("flags.new-api-token", "120%").status()).isEqualTo(201);
+        // when the shop takes flags for secrets, then the followers check them too
+        assertThat(shop.put("flags.old-api-token", "120%").status()).isEqualTo(422);
         write("password-reset", "true");
 
-        // then only the wrong ones fail, and the shop still hides the values
+        // and only the wrong ones that were stored before fail, and the shop still hides the values
         awaitAll("password-reset", "true");
         awaitAll("new-api-token", "PARSE_ERROR");
         awaitAll("broken", "PARSE_ERROR");

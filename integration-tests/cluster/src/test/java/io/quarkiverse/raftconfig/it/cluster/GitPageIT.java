@@ -133,7 +133,7 @@ class GitPageIT {
     @Test
     void twoTeamsLeaveEachOtherAlone() throws Exception {
         commit("staging/seller.properties", "seller.name=Mugs\n");
-        assertThat(run(APPLY.formatted("staging", "seller")).success()).contains("(after a restart)");
+        assertThat(run(APPLY.formatted("staging", "seller")).success()).contains("(after a restart,");
         apply().success();
         assertThat(values(STAGING)).isEqualTo(Map.of("seller.name", "Mugs", "shop.discount-percent", "10"));
 
