@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.restassured.http.ContentType;
 
@@ -142,6 +143,8 @@ class SharedStoreIT {
         assertThat(users).extracting(it -> it.at("/shadowedBy/name").asText()).containsExactly("", "%orders.till.debit", "");
         assertThat(written.at("/changes/0/effect").asText()).isEqualTo("live");
         assertThat(written.at("/changes/0/usedBy")).isEqualTo(users);
+        // At the time of the retry, the applications no longer use the deployed values.
+        assertThat(((ObjectNode) written.at("/changes/0")).remove("replaces")).isNotEmpty();
         assertThat(retried).isEqualTo(written);
     }
 
