@@ -85,7 +85,7 @@ class CommandLineIT {
 
         assertThat(printed.get(0)).contains("%orders.shop.banner: ", "\"Sale\" (live");
         assertThat(printed.get(1)).isEqualTo("Sale\n");
-        assertThat(printed.get(2)).contains("\"20\" (live, until 20");
+        assertThat(printed.get(2)).contains("\"20\" (live, ", ", until 20");
         assertThat(printed.get(4)).startsWith("Dry run: 1 change.").contains("- %orders.shop.banner");
         assertThat(printed.get(5)).containsPattern("%orders.bank.key +\\(secret\\) +\\d+ +ann");
         assertThat(printed.get(6)).containsPattern("ann +. %orders.shop.banner=Sale +Winter sale");
