@@ -39,8 +39,8 @@ import io.quarkus.runtime.Quarkus;
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
-@Warmup(iterations = 5, time = 1)
-@Measurement(iterations = 3, time = 1)
+@Warmup(iterations = 12, time = 1)
+@Measurement(iterations = 8, time = 1)
 @Fork(value = 1, jvmArgsAppend = { "-Djava.util.logging.manager=org.jboss.logmanager.LogManager", "-Djmh.shutdownTimeout=1",
         "-Djmh.shutdownTimeout.step=1", "-Dquarkus.http.host=127.0.0.1", "-Dquarkus.http.port=0",
         "-Dquarkus.log.level=ERROR", "-Dquarkus.raft-config.application=orders" })
