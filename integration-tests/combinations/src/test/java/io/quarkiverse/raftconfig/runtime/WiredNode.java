@@ -149,7 +149,8 @@ public final class WiredNode {
         ConfigReadTracker reads = new ConfigReadTracker();
         config = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile(PROFILE + "," + deployment.name())
                 .withSources(source,
-                        new PropertiesConfigSource(deployment.mounted(), "file:/deployments/config/application.properties", 260))
+                        new PropertiesConfigSource(deployment.mounted(), "file:/deployments/config/application.properties",
+                                260))
                 .withInterceptors(reads).withDefaultValues(deployment.defaults()).build();
         ClassLoader application = getClass().getClassLoader();
         DeclaredValueValidator values = new DeclaredValueValidator(schema, config, ConfigBuilderSettings.PLAIN, VALIDATOR,
