@@ -205,7 +205,8 @@ class FlagsOfMemberTest {
 
     @Test
     void aPlannedFlagIsNotEncrypted() {
-        Map.of("flags.later-token", "11.1%", "%shop.flags.later-token", "22.2%", "%billing.flags.later-token", "33.3%x")
+        // The third value is no flag. It has a name of its own, because its secret would make the shared name secret too.
+        Map.of("flags.later-token", "11.1%", "%shop.flags.later-token", "22.2%", "%billing.flags.other-token", "33.3%x")
                 .forEach((name, value) -> by("ann").body(value).queryParam("at", "2999-01-01T00:00:00Z")
                         .put(API + "properties/{name}", name).then().statusCode(202));
 
