@@ -25,6 +25,8 @@ public enum ReasonCode {
     INVALID_INPUT("{text}"),
     /** The parts of the request can't be combined, or this node can't do what they ask for. */
     NOT_POSSIBLE("{text}"),
+    /** The API has no route for the path. */
+    NO_SUCH_PATH("This API does not have this path"),
 
     // Names
     NAME_EMPTY("must not be empty"),
@@ -158,6 +160,9 @@ public enum ReasonCode {
     FILE_EMPTY("{text}. Check the file name"),
     FILE_IS_FLAGD("is a flagd file"),
     FILE_LOOKS_LIKE_YAML("looks like YAML"),
+    FILE_LOOKS_LIKE_ENV("looks like a .env file"),
+    /** A manifest of Kubernetes has an object without properties. */
+    FILE_HAS_OTHER_OBJECT("has the {kind} {name} in document {document}. Only a ConfigMap with data can be imported"),
     /** The file is something else, such as an error page. */
     FILE_NOT_CONFIGURATION("{text}. Check the command that has made the file"),
     FILE_LOOKS_LIKE_JSON("looks like JSON. It may be an error response: check the command that has made the file"),

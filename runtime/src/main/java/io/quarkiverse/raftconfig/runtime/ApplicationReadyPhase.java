@@ -3,7 +3,9 @@ package io.quarkiverse.raftconfig.runtime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -157,8 +159,11 @@ record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents de
     }
 
     private CheckRequestEvaluator evaluatorOf(CheckRequest checkRequest) {
+        List<String> live = configPhase.config().getConfigMapping(RaftConfigBuildTimeConfig.class).live().orElse(Set.of())
+                .stream().sorted().map(it -> it.name().toLowerCase(Locale.ROOT).replace('_', '-')).toList();
         return new CheckRequestEvaluator(checkRequest, Arc.container().instance(LocalValueChecks.class).get(), usageReporter(),
-                configPhase.profiles(), hasName(), sourcePhase().embedded().settings().mapping().console().otherValues());
+                configPhase.profiles(), hasName(), sourcePhase().embedded().settings().mapping().console().otherValues(),
+                live);
     }
 
     /** What live beans and settings need. */

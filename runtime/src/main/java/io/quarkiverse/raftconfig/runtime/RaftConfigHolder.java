@@ -73,6 +73,10 @@ public final class RaftConfigHolder {
         return running().settings().application();
     }
 
+    public static Optional<String> storeName() {
+        return running().settings().mapping().storeName();
+    }
+
     /** The setting {@code startup.values}; empty if it is {@code all}. */
     public static Optional<String> startupValues() {
         return Optional.of(running().settings().mapping().startup().values()).filter(values -> !StartupValues.areAll(values));

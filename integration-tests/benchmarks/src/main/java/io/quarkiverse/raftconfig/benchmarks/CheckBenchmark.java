@@ -89,6 +89,6 @@ public class CheckBenchmark {
     private CheckRequestEvaluator evaluatorOf(String timeout) {
         Change change = new Change("%orders.quarkus.rest-client.stock.read-timeout", timeout, Expectation.none());
         return new CheckRequestEvaluator(CheckRequest.of(CheckRequest.Topic.NEW_VALUES, state.revision(), List.of(change)),
-                checks, usage, List.of("orders", "prod"), true, false);
+                checks, usage, List.of("orders", "prod"), true, false, List.of());
     }
 }

@@ -177,10 +177,10 @@ public final class WiredNode {
         api = new ApiResource(node, client, new Responses(node, StreamIntervals.DEFAULTS), usageReporter, values, build,
                 components,
                 StreamIntervals.DEFAULTS,
-                new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null), new DiskSpace(null),
+                new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null, null), new DiskSpace(null),
                 new ExtensionVersion("test"), new TokenSettings(List.of(PROFILE), 0));
         LocalApplication local = new LocalApplication(build, node, encryption, components,
-                checkRequest -> new CheckRequestEvaluator(checkRequest, checks, usageReporter, profiles, true, true),
+                checkRequest -> new CheckRequestEvaluator(checkRequest, checks, usageReporter, profiles, true, true, List.of()),
                 () -> BuildInstances.of(1, node.state().revision()),
                 new LocalApplication.Trials(usageAnalyzer, stateProvider::tries, null),
                 loop::execute, (delay, task) -> loop.schedule(delay.toMillis(), task));

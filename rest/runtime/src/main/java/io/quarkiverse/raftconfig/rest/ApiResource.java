@@ -47,6 +47,7 @@ import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkiverse.raftconfig.rest.imports.ImportTextReport;
 import io.quarkiverse.raftconfig.rest.imports.OverrideSearch;
 import io.quarkiverse.raftconfig.rest.imports.PropertyFiles;
+import io.quarkiverse.raftconfig.rest.imports.VariableNames;
 import io.quarkiverse.raftconfig.rest.properties.BackupOperations;
 import io.quarkiverse.raftconfig.rest.properties.HistoryReads;
 import io.quarkiverse.raftconfig.rest.properties.PlanOperations;
@@ -113,8 +114,11 @@ public class ApiResource {
         this.retirement = new ApplicationRetirement(node, client, writeResponses, tokenSettings);
         this.proposals = new ProposalOperations(responses, writeResponses, client, node, retirement::requireStopped);
         this.history = new HistoryReads(responses, client, node);
+        this.applications = new ApplicationReads(node, usageReporter.names());
         this.files = new PropertyFiles(responses, writeResponses, client, overrideResolver, usageReporter.usageAnalyzer(),
                 new OverrideSearch(client, usageReporter, build),
+                new VariableNames(node instanceof MemberNode ? applications::schemas
+                        : isWanted -> Uni.createFrom().item(List.of(usageReporter.describe(values))), build, client),
                 () -> node instanceof MemberNode member ? member.applications().builds() : List.of(build));
         this.watches = new WatchReads(responses, client, intervals);
         this.spring = new SpringReads(responses, client, overrideResolver);
@@ -123,12 +127,11 @@ public class ApiResource {
                 disk, settings);
         this.callers = new CallerReads();
         this.schema = new SchemaReads(usageReporter, values);
-        this.applicationList = new ApplicationList(node);
-        this.applications = new ApplicationReads(node, usageReporter.names());
         this.tokens = new ApplicationTokens(node, client, tokenSettings);
+        this.applicationList = new ApplicationList(node, tokens);
         this.effective = new EffectiveValueReads(node, client, usageReporter, components,
                 new DeployedValueViews(usageReporter, client, settings));
-        this.backups = new BackupOperations(responses, client, writeResponses);
+        this.backups = new BackupOperations(responses, client, writeResponses, tokens::isValid);
         this.members = new MembershipOperations(node);
         this.operations = new ClusterOperations(node, client);
     }

@@ -17,6 +17,8 @@ import jakarta.ws.rs.Path;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
@@ -75,9 +77,10 @@ record Route(String method, String prefix, Pattern path, Access access) {
         if (!allowed.isEmpty()) {
             return Problem.methodNotAllowed(allowed);
         }
+        CodedReason reason = ReasonCode.NO_SUCH_PATH.of();
+        Problem problem = Problem.notFound(reason.message()).because(reason);
         boolean named = path.startsWith("properties/") || path.startsWith("plans/");
-        return Problem.notFound("This API does not have this path"
-                + (named ? ". In the name of a property, encode / as %2F" : ""));
+        return named ? problem.withHint("In the name of a property, encode / as %2F") : problem;
     }
 
 }

@@ -40,6 +40,8 @@ public final class FeedFrameCodec {
     private static final int WITH_CODES = 5;
     /** Of an answer with the deployed values that a write replaces. */
     private static final int WITH_REPLACED = 6;
+    /** Of an answer with the setting {@code live} of an application. */
+    private static final int WITH_LIVE = 7;
     /** A node of an earlier version announces so many builds besides its own, and leaves out the others without a sign. */
     private static final int FORMER_BUILDS_MAX = 31;
     private static final long TIMEOUT_MILLIS_MAX = 86_400_000;
@@ -232,6 +234,8 @@ public final class FeedFrameCodec {
             return awaited.stale().isEmpty() ? 1 : EXTENDED;
         } else if (response instanceof FeedResponse.Failed failed) {
             return failed.violations().isEmpty() ? 1 : EXTENDED;
+        } else if (response instanceof FeedResponse.Checked checked && liveIn(checked) != null) {
+            return WITH_LIVE;
         } else if (response instanceof FeedResponse.Checked checked && !checked.checkResult().replaced().isEmpty()) {
             return WITH_REPLACED;
         } else if (response instanceof FeedResponse.Checked checked && hasCodes(checked)) {
@@ -288,6 +292,10 @@ public final class FeedFrameCodec {
         if (version >= WITH_REPLACED) {
             ApplicationCodec.writeReplaced(out, checked.checkResult());
         }
+        List<String> live = liveIn(checked);
+        if (live != null) {
+            out.all(live, ByteWriter::string);
+        }
     }
 
     private static boolean hasCodes(FeedResponse.Checked checked) {
@@ -298,6 +306,10 @@ public final class FeedFrameCodec {
 
     private static @Nullable List<SchemaDescription.Deployed> deployedIn(FeedResponse.Checked checked) {
         return checked.description() == null ? null : checked.description().deployed();
+    }
+
+    private static @Nullable List<String> liveIn(FeedResponse.Checked checked) {
+        return checked.description() == null ? null : checked.description().live();
     }
 
     private static FeedResponse.Checked checked(ByteReader in, int version) {
@@ -322,6 +334,9 @@ public final class FeedFrameCodec {
         }
         if (version >= WITH_REPLACED) {
             checkResult = ApplicationCodec.withReplaced(in, checkResult);
+        }
+        if (version >= WITH_LIVE && description != null) {
+            description = description.withLive(in.all(4, ByteReader::string));
         }
         return new FeedResponse.Checked(problems, checkResult, description);
     }

@@ -39,11 +39,12 @@ import io.quarkiverse.raftconfig.writes.NextStartRule;
  * @param profiles that are active; the first one wins
  * @param hasName whether {@code quarkus.raft-config.application} is set
  * @param showsDeployed the setting {@code console.other-values}
+ * @param live the parts in the setting {@code live}
  */
 public record CheckRequestEvaluator(CheckRequest checkRequest, LocalValueChecks checks, UsageReporter usageReporter,
         List<String> profiles,
         boolean hasName,
-        boolean showsDeployed) {
+        boolean showsDeployed, List<String> live) {
 
     private static final String PROTECTED = "is protected there. A setting of Quarkus must be in its schema, which needs "
             + "quarkus.raft-config.live. Neither names.protected nor a security setting may have the name";
@@ -129,7 +130,7 @@ public record CheckRequestEvaluator(CheckRequest checkRequest, LocalValueChecks 
 
     SchemaDescription describe() {
         return usageReporter.describe(checks.values())
-                .with(showsDeployed ? new DeployedValues(usageReporter).forOtherNodes() : null);
+                .with(showsDeployed ? new DeployedValues(usageReporter).forOtherNodes() : null).withLive(live);
     }
 
     /** How the application would use each name after the write. */

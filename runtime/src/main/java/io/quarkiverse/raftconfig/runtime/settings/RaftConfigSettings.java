@@ -173,6 +173,16 @@ public interface RaftConfigSettings {
     /** When a snapshot replaces the log. */
     Snapshot snapshot();
 
+    /**
+     * The name of this store for people, such as `production`. The console shows it on every page, and the command
+     * `raft-config` names it when it asks whether to make a change. Set the same value on all members.
+     */
+    @ConfigDocDefault("none: the console shows the profile")
+    Optional<String> storeName();
+
+    /** How people log in with the command. */
+    Login login();
+
     /** What the console shows. */
     Console console();
 
@@ -602,6 +612,19 @@ public interface RaftConfigSettings {
             /** With the current values, and from then on. */
             ONCE
         }
+    }
+
+    interface Login {
+        /**
+         * The client of your OpenID Connect provider with which people run `raft-config login`. It must be a public client
+         * that allows the device flow (RFC 8628). The store tells this id and `login.issuer` to callers without a login.
+         */
+        @ConfigDocDefault("none: raft-config login is not possible")
+        Optional<String> clientId();
+
+        /** The address of that provider. Set it if people reach the provider at another address than the store does. */
+        @ConfigDocDefault("quarkus.oidc.auth-server-url")
+        Optional<String> issuer();
     }
 
     interface Console {

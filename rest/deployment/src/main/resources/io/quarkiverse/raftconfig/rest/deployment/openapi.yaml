@@ -935,12 +935,19 @@ paths:
           in: query
           description: 'What happens to properties that the file does not have: `merge` keeps them, `replace` removes them.'
           schema: {type: string, enum: [merge, replace], default: merge}
+        - name: replaceProfiles
+          in: query
+          description: >-
+            Limits `mode=replace` to the properties without a profile, and those of these profiles, separated by commas. Send it if
+            the file comes from a login that can read only some applications.
+          schema: {type: string}
         - name: skip
           in: query
           description: >-
             With `refused`, properties that can't be stored are left out and listed in `skipped`: protected names, invalid or too
             large names and values, values that the application could not use or that another tool has encrypted, and new values
-            that must be tried first; and with them the rest of their element of a list or map. Without it, they cause the import to be rejected.
+            that must be tried first; and with them the rest of their element of a list or map. So are the objects in a manifest that
+            are not ConfigMaps. Without it, they cause the import to be rejected.
           schema: {type: string, enum: [refused]}
         - name: prefix
           in: query
@@ -1006,7 +1013,13 @@ paths:
             The ETag of the `GET /properties` or `GET /export` that the file is based on; or `*` for any state, but not together with
             `Idempotency-Key`.
           schema: {type: string, examples: ['"42"']}
-        - $ref: '#/components/parameters/RaftConfigFormat'
+        - name: format
+          in: query
+          description: >-
+            The file format; by default that of `Content-Type`. `flagd` is a file of feature flags in JSON or YAML, with one property
+            below `flags.` for each flag. `env` is a `.env` file. Its variables, like those in a ConfigMap, are stored under the names
+            of the properties that they would set in the running applications.
+          schema: {type: string, enum: [properties, yaml, json, flagd, env], default: properties}
         - $ref: '#/components/parameters/RaftConfigDryRun'
         - $ref: '#/components/parameters/RaftConfigAwait'
         - $ref: '#/components/parameters/RaftConfigTrial'
@@ -2568,7 +2581,7 @@ components:
             name: {type: string, description: 'The property name in that source, including a profile.'}
     RaftConfigApplications:
       type: object
-      required: [revision, applications, unknown, sharedToken, missingMembers, failedStarts]
+      required: [revision, applications, unknown, sharedToken, missingMembers, failedStarts, notRunning, invalidTokens]
       properties:
         revision: {type: integer, format: int64, description: Of this member.}
         applications:
@@ -2598,6 +2611,21 @@ components:
           type: array
           description: One entry for each application and set of profiles, also if no instance runs. Sorted by application.
           items: {$ref: '#/components/schemas/RaftConfigFailedStarts'}
+        notRunning:
+          type: array
+          description: >-
+            The applications that have stored properties, but no running instance. Each profile counts as an application, except
+            `prod`, `dev`, `test`, and the profiles of tokens, of running instances and of `rights.applications.profiles`.
+          items: {type: string}
+        invalidTokens:
+          type: array
+          description: The tokens with which no instance can connect, because this member lacks the `peer.secret` from which they were made.
+          items:
+            type: object
+            required: [id, application]
+            properties:
+              id: {type: string}
+              application: {type: string}
     RaftConfigFailedStarts:
       type: object
       required: [application, profiles, starts, changedSinceFailure]
@@ -2693,6 +2721,7 @@ components:
           items: {type: string}
         instances: {type: integer, format: int64, description: Only in the list. How many instances follow with it now.}
         inUse: {type: boolean, description: 'Only in the list. Missing if no instance is known to use it, but a member has not answered, or an instance counts for `sharedToken`.'}
+        invalid: {type: boolean, description: '`true` if it is made neither from `peer.secret` nor from `peer.previous-secret`, so that no instance can connect with it; otherwise missing.'}
         ofEarlierSecret: {type: boolean, description: 'Only in the list. `true` if it is not made from the present `peer.secret`, otherwise missing.'}
     RaftConfigRunningBuild:
       type: object
@@ -3025,6 +3054,12 @@ components:
       properties:
         fingerprint: {type: string, description: A SHA-256 hash in hexadecimal.}
         build: {type: string, description: 'Below `/applications`, the `id` of the build that has answered.'}
+        live:
+          type: array
+          description: >-
+            Below `/applications`, the setting `quarkus.raft-config.live` of the build, such as `safe`. Empty if it was built without
+            that setting, and missing if it has an earlier version.
+          items: {type: string}
         deployed:
           type: array
           description: >-
@@ -3439,6 +3474,10 @@ components:
               code: {$ref: '#/components/schemas/RaftConfigReasonCode'}
               arguments: {$ref: '#/components/schemas/RaftConfigReasonArguments'}
               hint: {$ref: '#/components/schemas/RaftConfigHint'}
+        unresolvedVariables:
+          type: array
+          description: The environment variables in the file that set no known property, and keep their own names. Missing if there are none.
+          items: {type: string}
         drift: {$ref: '#/components/schemas/RaftConfigDrift'}
         confirmed:
           type: array
@@ -3580,6 +3619,7 @@ components:
           items: {type: string}
           description: The live values, beans and settings of this instance that keep earlier values, because they can't use the present ones.
         startupValues: {type: string, description: 'The setting `startup.values`: `none`, or a revision. Missing if it is `all`.'}
+        storeName: {type: string, description: 'The setting `quarkus.raft-config.store-name`, if it is set.'}
         caughtUp:
           type: boolean
           description: Whether this node has applied everything that was committed before it started or lost its leader.
@@ -3754,6 +3794,7 @@ components:
         | `unspecified` | | A node of an earlier version has given the reason, without a code. |
         | `invalid-input` | | A parameter, a header or the body has the wrong form. |
         | `not-possible` | | The parts of the request can't be combined, or this node can't do what they ask for. |
+        | `no-such-path` | | The API has no route for the path. A proxy may have decoded the name of a property in it. |
         | `name-empty` | | The name is empty. |
         | `name-too-long` | `max` | The name has more than `max` bytes. |
         | `name-syntax` | `position` | The character of the name at `position`, counted from 1, is not allowed. |
@@ -3826,9 +3867,11 @@ components:
         | `file-empty` | | The file has no property with a value. |
         | `file-is-flagd` | | The file is a flagd file, but was not sent as one. |
         | `file-looks-like-yaml` | | The file was sent as `.properties`, but looks like YAML. |
+        | `file-looks-like-env` | | The file was sent as `.properties`, but has lines that begin with `export`. |
+        | `file-has-other-object` | `kind`, `name`, `document` | A manifest of Kubernetes has an object that is not a ConfigMap with data. `document` counts from 1. |
         | `file-not-configuration` | | The file is something else, such as an error page. |
         | `file-looks-like-json` | | The file was sent as `.properties`, but looks like JSON. |
-        | `file-is-listing` | | The file is a response of this API, and not an export. |
+        | `file-is-listing` | | The file is a response of this API or of Spring Cloud Config, and not an export. |
         | `file-for-other-profiles` | `profiles` | The file has no property for `profiles`. |
         | `file-for-some-profiles` | | A replace would remove the properties of the profiles that the file lacks. |
         | `profile-required` | `profiles`, `names` | Running instances read other values from the file than those for `prod`. |
@@ -3855,7 +3898,7 @@ components:
         | `afterPlannedEnd` | `true`: the reason concerns the time after the planned end of a temporary value. |
         | `forwarded` | `true`: this node is a follower, and a member has given the reason. The `field` of a violation is then `write`. |
         | `property` | With `forwarded`: what the member has rejected. |
-      enum: [unspecified, invalid-input, not-possible, name-empty, name-too-long, name-syntax, name-needs-quotes, name-reserved,
+      enum: [unspecified, invalid-input, not-possible, no-such-path, name-empty, name-too-long, name-syntax, name-needs-quotes, name-reserved,
         name-of-proposal, protected, protected-setting, protected-unless-opened, protected-for-others, protected-by-reference,
         fixed-by-build, needs-application, misspelled-setting, no-such-component, unconfirmed-setting, unmapped-name, unknown-name,
         unused-name, wrong-type, value-empty, constraint-violated, type-not-loadable, invalid-value, invalid-log-level, value-encrypted,
@@ -3865,7 +3908,8 @@ components:
         secret-unreadable, no-such-token, trial-required, trial-required-later, trial-needs-restart, trial-objected, trial-unjudged,
         needs-trial, comment-required, approval-with-compare, approval-unavailable, own-proposal, proposal-outdated, invalid-time,
         end-planned, idempotency-key-reused, partly-importable, import-needs-revision, too-many-removals, drift, file-syntax, file-encoding,
-        file-empty, file-is-flagd, file-looks-like-yaml, file-not-configuration, file-looks-like-json, file-is-listing,
+        file-empty, file-is-flagd, file-looks-like-yaml, file-looks-like-env, file-has-other-object,
+        file-not-configuration, file-looks-like-json, file-is-listing,
         file-for-other-profiles, file-for-some-profiles, profile-required, nothing-to-import, outside-prefix, needs-admin,
         encrypted-by-other-tool, not-a-flag, list-in-one-value, secret-in-changed-list, list-not-importable, list-drifted,
         belongs-to-skipped, replaces-skipped, kept-for-expression]
@@ -3901,6 +3945,13 @@ components:
           description: With `invalid-request` and `refused`.
           items: {$ref: '#/components/schemas/RaftConfigViolation'}
         drift: {$ref: '#/components/schemas/RaftConfigDrift'}
+        login:
+          type: object
+          description: With `unauthorized`, if `quarkus.raft-config.login.client-id` is set. A client can get a token there, by RFC 8628.
+          required: [issuer, clientId]
+          properties:
+            issuer: {type: string, description: The address of the OpenID Connect provider.}
+            clientId: {type: string}
         currentRevision: {type: integer, format: int64, description: With `revision-mismatch` of a property or the store.}
         currentIndex: {type: integer, format: int64, description: With `revision-mismatch` of the membership.}
         oldestRevision: {type: integer, format: int64, description: With `revision-compacted`.}

@@ -9,6 +9,9 @@ import java.util.function.Consumer;
 
 import jakarta.inject.Singleton;
 
+import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
+
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkus.security.AuthenticationException;
@@ -89,15 +92,24 @@ public final class Authentication {
     }
 
     /**
-     * Logs a request without valid credentials. Removes what the mechanism has put into the response to lead the user to a
+     * Logs a request without valid credentials, and tells the caller where to log in. Removes what the mechanism has put into the response to lead the user to a
      * login page, and back to this request.
      */
     public void beforeRejection(RoutingContext request, Problem problem) {
         if (problem.is(401)) {
             unauthenticated.log(request.request());
+            offerLogin(problem);
         }
         request.response().headers().remove("Location");
         List.copyOf(request.request().cookies()).forEach(it -> request.response().removeCookies(it.getName(), false));
+    }
+
+    private static void offerLogin(Problem problem) {
+        Config config = ConfigProvider.getConfig();
+        config.getOptionalValue("quarkus.raft-config.login.client-id", String.class)
+                .ifPresent(client -> config.getOptionalValue("quarkus.raft-config.login.issuer", String.class)
+                        .or(() -> config.getOptionalValue("quarkus.oidc.auth-server-url", String.class))
+                        .ifPresent(issuer -> problem.offerLogin(issuer, client)));
     }
 
     private static void challenge(RoutingContext request, boolean redirects, Context context, Consumer<Problem> rejected) {

@@ -1,19 +1,26 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
@@ -23,8 +30,8 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.smallrye.mutiny.Uni;
 
-/** Lists the running applications, and those whose starts fail. */
-public record ApplicationList(Node node) {
+/** Lists the running applications, and those that don't run or can't start. */
+public record ApplicationList(Node node, ApplicationTokens tokens) {
 
     public Uni<ResponseBuilder> read(ApiCall call) {
         Caller caller = Caller.of(call);
@@ -34,6 +41,12 @@ public record ApplicationList(Node node) {
             ObjectNode view = view(running.census(), caller);
             running.missingMembers().forEach(view.putArray("missingMembers")::add);
             addFailedStarts(view.putArray("failedStarts"), caller);
+            ClientVisibleState state = node.state().visible();
+            notRunning(state, running.census().builds().keySet()).filter(it -> maySee(caller, it))
+                    .forEach(view.putArray("notRunning")::add);
+            ArrayNode invalid = view.putArray("invalidTokens");
+            state.tokens().stream().filter(it -> !tokens.isValid(it) && maySee(caller, it.scope().application()))
+                    .forEach(it -> invalid.addObject().put("id", it.id()).put("application", it.scope().application()));
             return Responses.ok(view);
         });
     }
@@ -41,17 +54,33 @@ public record ApplicationList(Node node) {
     private void addFailedStarts(ArrayNode list, Caller caller) {
         FailedStartViews views = new FailedStartViews(node.state().visible(), caller.rights());
         MembershipOperations.requireMember(node).applications().starts().failures().stream()
-                .filter(failed -> maySee(caller, failed.latest().build())).map(views::view).forEach(list::add);
+                .filter(failed -> maySee(caller, failed.latest().build().application())).map(views::view).forEach(list::add);
     }
 
-    private static boolean maySee(Caller caller, ApplicationBuild build) {
-        return caller.rights().coverAll(Right.READ, ParsedName.withProfile(build.application(), ""));
+    /** A profile of stored properties counts as an application, unless it is known to be shared. */
+    private Stream<String> notRunning(ClientVisibleState state, Set<ApplicationBuild> running) {
+        Set<String> others = new HashSet<>(tokens.settings().profilesOfOwners());
+        state.tokens().forEach(it -> it.scope().profiles().stream().filter(profile -> !profile.equals(it.scope().application()))
+                .forEach(others::add));
+        return profilesIn(state.table().properties()).filter(profile -> !PropertyName.isStandardProfile(profile)
+                && !others.contains(profile) && running.stream().noneMatch(build -> build.has(profile)));
+    }
+
+    /** Looks at one name of each profile. A slash follows the dot in the order of characters. */
+    private static Stream<String> profilesIn(NavigableMap<String, Property> properties) {
+        return Stream.iterate(properties.ceilingKey("%"), name -> name != null && name.startsWith("%"),
+                name -> properties.ceilingKey(name.substring(0, name.indexOf('.')) + '/'))
+                .flatMap(name -> Stream.ofNullable(ParsedName.of(name).profile()));
+    }
+
+    private static boolean maySee(Caller caller, String application) {
+        return caller.rights().coverAll(Right.READ, ParsedName.withProfile(application, ""));
     }
 
     private ObjectNode view(FeedFrame.Census census, Caller caller) {
         SortedMap<String, SortedMap<ApplicationBuild, BuildInstances>> byName = new TreeMap<>();
         census.builds().forEach((build, instances) -> {
-            if (!build.equals(ApplicationBuild.UNKNOWN) && maySee(caller, build)) {
+            if (!build.equals(ApplicationBuild.UNKNOWN) && maySee(caller, build.application())) {
                 byName.computeIfAbsent(build.application(), name -> new TreeMap<>()).put(build, instances);
             }
         });

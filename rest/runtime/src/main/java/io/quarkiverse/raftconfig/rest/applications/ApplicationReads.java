@@ -32,22 +32,37 @@ import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Asks one instance of an application what it declares, and which stored properties it uses. */
 public record ApplicationReads(Node node, NameRules names) {
+    private static final int QUESTIONS_AT_ONCE = 8;
     public Uni<ResponseBuilder> schema(ApiCall call, String application) {
         ApplicationBuild build = build(call, application);
+        return describe(build).map(description -> {
+            ObjectNode view = SchemaReads.view(build.schema(), description).put("build", build.id());
+            if (description.deployed() != null) {
+                addDeployed(view.putArray("deployed"), description.deployed(), build);
+            }
+            return Responses.ok(view);
+        });
+    }
+
+    /** Of the running builds that are wanted, and can answer. Only a member can ask them. */
+    public Uni<List<SchemaDescription>> schemas(Predicate<ApplicationBuild> isWanted) {
+        return Multi.createFrom().iterable(MembershipOperations.requireMember(node).applications().builds())
+                .filter(it -> !it.isUnknown() && !it.profiles().isEmpty() && isWanted.test(it))
+                .onItem().transformToUni(this::describe).merge(QUESTIONS_AT_ONCE).collect().asList();
+    }
+
+    private Uni<SchemaDescription> describe(ApplicationBuild build) {
         return ask(build, CheckRequest.of(CheckRequest.Topic.SCHEMA, 0, List.of())).map(response -> {
             if (response.description() == null) {
                 throw noAnswer(build);
             }
-            ObjectNode view = SchemaReads.view(build.schema(), response.description()).put("build", build.id());
-            if (response.description().deployed() != null) {
-                addDeployed(view.putArray("deployed"), response.description().deployed(), build);
-            }
-            return Responses.ok(view);
+            return response.description();
         });
     }
 

@@ -132,9 +132,18 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
         if (instances > 0 || areAllKnown) {
             view.put("inUse", instances > 0);
         }
+        if (!isValid(token)) {
+            view.put("invalid", true);
+        }
         TokenAuthority authority = node.followers().tokens();
         return authority == null || authority.issuer().equals(token.scope().issuer()) ? view
                 : view.put("ofEarlierSecret", true);
+    }
+
+    /** False if this member serves followers, but lacks the peer secret from which the token was made. */
+    public boolean isValid(StoredToken token) {
+        TokenAuthority authority = node.followers().tokens();
+        return authority == null ? settings.followersPort() == 0 : authority.secretsOf(token.scope()) != null;
     }
 
     public Uni<ResponseBuilder> withdraw(ApiCall call, String application, String id) {

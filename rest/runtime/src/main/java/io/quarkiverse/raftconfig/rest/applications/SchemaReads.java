@@ -30,6 +30,9 @@ public record SchemaReads(UsageReporter usageReporter, DeclaredValueValidator va
         ObjectNode view = Json.object().put("fingerprint", fingerprint);
         ArrayNode declarations = view.putArray("declarations");
         description.declarations().forEach(it -> add(declarations.addObject(), it));
+        if (description.live() != null) {
+            description.live().forEach(view.putArray("live")::add);
+        }
         ArrayNode mappings = view.putArray("mappings");
         description.mappings()
                 .forEach(it -> mappings.addObject().put("prefix", it.prefix()).put("declaredBy", it.declaredBy()));

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param color of this environment, as in CSS
  * @param otherValues whether values of other config sources are shown
  * @param startupValues the setting {@code startup.values}; null if it is {@code all}
+ * @param storeName the setting {@code store-name}
  */
 public record ConsoleSettings(String application, List<String> profiles, @Nullable String color, boolean otherValues,
-        @Nullable String startupValues) {
+        @Nullable String startupValues, @Nullable String storeName) {
 }

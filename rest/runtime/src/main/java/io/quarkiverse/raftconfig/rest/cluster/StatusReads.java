@@ -118,6 +118,9 @@ public final class StatusReads {
         if (settings.startupValues() != null) {
             view.put("startupValues", settings.startupValues());
         }
+        if (settings.storeName() != null) {
+            view.put("storeName", settings.storeName());
+        }
         ObjectNode application = view.putObject("application").put("name", settings.application()).put("color",
                 settings.color());
         settings.profiles().forEach(application.putArray("profiles")::add);

@@ -3,6 +3,8 @@ package io.quarkiverse.raftconfig.rest.files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,7 +16,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
 /** Finds the properties in a ConfigMap of Kubernetes. Each entry of its data is a property, or a whole file. */
 final class ConfigMap {
@@ -37,41 +41,48 @@ final class ConfigMap {
         return kind != null && kind.endsWith("List") && text(file.get("apiVersion")) != null && file.containsKey("items");
     }
 
-    /** @throws Problem unless {@code object} is a ConfigMap with data */
-    static MappingNode data(Map<@Nullable String, Node> object) {
-        if ("ConfigMap".equals(text(object.get("kind"))) && object.get("data") instanceof MappingNode data) {
-            return data;
-        }
-        throw otherObject();
+    /** Null unless {@code object} is a ConfigMap with data. */
+    static @Nullable MappingNode data(Map<@Nullable String, Node> object) {
+        return isConfigMap(object) && object.get("data") instanceof MappingNode data ? data : null;
+    }
+
+    private static boolean isConfigMap(Map<@Nullable String, Node> object) {
+        return "ConfigMap".equals(text(object.get("kind")));
     }
 
     /**
      * The data of the ConfigMaps in a list that have any.
      *
-     * @throws Problem if the list has other objects
+     * @param onOther gets each item that is not a ConfigMap
      */
     static List<MappingNode> dataOfItems(Map<@Nullable String, Node> list,
-            Function<MappingNode, Map<@Nullable String, Node>> members) {
+            Function<MappingNode, Map<@Nullable String, Node>> members, Consumer<Map<@Nullable String, Node>> onOther) {
         // The items of the API's own lists don't repeat their kind.
         boolean hasOnlyConfigMaps = "ConfigMapList".equals(text(list.get("kind")));
         List<MappingNode> found = new ArrayList<>();
         for (Node node : list.get("items") instanceof SequenceNode items ? items.getValue() : List.<Node> of()) {
             Map<@Nullable String, Node> item = node instanceof MappingNode mapping ? members.apply(mapping) : Map.of();
-            if (!hasOnlyConfigMaps && !"ConfigMap".equals(text(item.get("kind")))) {
-                throw otherObject();
-            }
-            boolean isOfKubernetes = item.get("metadata") instanceof MappingNode metadata
-                    && ROOT_CERTIFICATE.equals(text(members.apply(metadata).get("name")));
-            if (!isOfKubernetes && item.get("data") instanceof MappingNode data) {
+            if (!hasOnlyConfigMaps && !isConfigMap(item)) {
+                onOther.accept(item);
+            } else if (!nameOf(item, members).equals(ROOT_CERTIFICATE) && item.get("data") instanceof MappingNode data) {
                 found.add(data);
             }
         }
         return found;
     }
 
-    private static Problem otherObject() {
-        return Problem.invalid("body", "is an object of Kubernetes. Only a ConfigMap with data can be imported, or a list "
-                + "of ConfigMaps");
+    /** @param document the number of the document that has the object, from 1 */
+    static CodedReason otherObject(Map<@Nullable String, Node> object, int document,
+            Function<MappingNode, Map<@Nullable String, Node>> members) {
+        return ReasonCode.FILE_HAS_OTHER_OBJECT.of(
+                RequestChecks.printable(Objects.requireNonNullElse(text(object.get("kind")), "object")),
+                RequestChecks.printable(nameOf(object, members)), document);
+    }
+
+    private static String nameOf(Map<@Nullable String, Node> object,
+            Function<MappingNode, Map<@Nullable String, Node>> members) {
+        String name = object.get("metadata") instanceof MappingNode metadata ? text(members.apply(metadata).get("name")) : null;
+        return Objects.requireNonNullElse(name, "(unnamed)");
     }
 
     private static @Nullable String text(@Nullable Node node) {
@@ -81,13 +92,15 @@ final class ConfigMap {
     /** Adds the properties of a file in the data. Returns false if the entry is a property itself. */
     static boolean readFile(String name, @Nullable String text, FileValueCollector values) {
         Matcher file = FILE.matcher(name);
-        if (text == null || !file.matches()) {
+        boolean isEnv = name.equals(".env");
+        if (text == null || !(isEnv || file.matches())) {
             return false;
         }
-        String profile = file.group(1);
-        FileFormat format = FileFormat.of(file.group(2).equals("yml") ? "yaml" : file.group(2));
+        String profile = isEnv ? null : file.group(1);
+        FileFormat format = isEnv ? FileFormat.ENV : FileFormat.of(file.group(2).equals("yml") ? "yaml" : file.group(2));
         FileValueCollector fileValues = values.ofSameSize();
         format.read(text, fileValues);
+        values.addNotesOf(fileValues);
         fileValues.byName()
                 .forEach((property, value) -> values.add(profile == null ? property : ParsedName.withProfile(profile, property),
                         value));

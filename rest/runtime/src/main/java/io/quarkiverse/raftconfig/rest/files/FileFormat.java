@@ -17,7 +17,9 @@ import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 public enum FileFormat {
     PROPERTIES,
     JSON,
-    YAML;
+    YAML,
+    /** Only for imports. */
+    ENV;
 
     public static FileFormat of(String name) {
         return valueOf(name.toUpperCase(Locale.ROOT));
@@ -29,7 +31,7 @@ public enum FileFormat {
 
     public MediaType type() {
         return switch (this) {
-            case PROPERTIES -> MediaTypes.TEXT;
+            case PROPERTIES, ENV -> MediaTypes.TEXT;
             case JSON -> MediaTypes.JSON;
             case YAML -> MediaTypes.YAML;
         };
@@ -38,7 +40,7 @@ public enum FileFormat {
     /** The number in {@code ETags}, 0 for the default format. */
     public int representation() {
         return switch (this) {
-            case PROPERTIES -> 0;
+            case PROPERTIES, ENV -> 0;
             case JSON -> 1;
             case YAML -> 2;
         };
@@ -48,6 +50,7 @@ public enum FileFormat {
     public void rejectOthers(String text) {
         if (this == PROPERTIES) {
             JavaProperties.rejectYaml(text);
+            JavaProperties.rejectEnv(text);
         }
     }
 
@@ -66,6 +69,7 @@ public enum FileFormat {
             case PROPERTIES -> JavaProperties.read(text, values);
             case JSON -> JsonFile.read(text, values);
             case YAML -> YamlFile.read(text, values);
+            case ENV -> EnvFile.read(text, values);
         }
     }
 
@@ -75,6 +79,7 @@ public enum FileFormat {
             case PROPERTIES -> JavaProperties.write(properties, secret);
             case JSON -> JsonFile.write(properties, secret);
             case YAML -> YamlFile.write(properties, secret);
+            case ENV -> throw new AssertionError("no export has this format");
         };
     }
 }

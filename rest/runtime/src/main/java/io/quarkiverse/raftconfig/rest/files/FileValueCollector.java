@@ -1,15 +1,21 @@
 package io.quarkiverse.raftconfig.rest.files;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
@@ -19,6 +25,8 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
  * value of its own. The values of a {@linkplain SpringDocuments document for some profiles} get these profiles.
  */
 public final class FileValueCollector {
+    /** Has an underscore, or no small letter. */
+    private static final Pattern VARIABLE = Pattern.compile("(?=.*_)\\w+|[A-Z][A-Z0-9]*");
     /** The minimum size that a name or value counts for, because it needs more memory than its text. */
     private static final int EACH_BYTES = 32;
 
@@ -27,6 +35,8 @@ public final class FileValueCollector {
     /** The current document. Its condition may come last. */
     private final Map<String, @Nullable String> document = new LinkedHashMap<>();
     private final SpringDocuments spring = new SpringDocuments();
+    private final Set<String> variables = new TreeSet<>();
+    private final List<CodedReason> otherObjects = new ArrayList<>();
     private final long charactersMax;
     private long charactersOfDocument;
     private long characters;
@@ -68,6 +78,33 @@ public final class FileValueCollector {
         }
         document.putIfAbsent(name, value);
         requireRoomFor(2L * document.size());
+    }
+
+    /** Notes that {@code name} comes from a place where it may be the name of an environment variable. */
+    void markVariable(String name) {
+        if (VARIABLE.matcher(name).matches()) {
+            variables.add(name);
+        }
+    }
+
+    /** The names that stand for properties as environment variables do. */
+    public Set<String> variables() {
+        return Collections.unmodifiableSet(variables);
+    }
+
+    void addOtherObject(CodedReason reason) {
+        otherObjects.add(reason);
+    }
+
+    /** The objects of Kubernetes that were left out, because they have no properties. */
+    public List<CodedReason> otherObjects() {
+        return List.copyOf(otherObjects);
+    }
+
+    /** Takes over what was found in a part of this file, besides its values. */
+    void addNotesOf(FileValueCollector part) {
+        variables.addAll(part.variables);
+        otherObjects.addAll(part.otherObjects);
     }
 
     /** Values count only after this. */

@@ -25,6 +25,7 @@ final class JavaProperties {
     /** A key with a colon and no value, followed by an indented line. */
     private static final Pattern YAML = Pattern
             .compile("(?m)^[^#!\\s=:][^=:\r\n]*:[ \t]*\\R(?:[ \t]*(?:#.*)?\\R)*[ \t]+[^#\\s]");
+    private static final Pattern EXPORT = Pattern.compile("(?m)^[ \t]*export[ \t]+\\w+=");
     /** Indented {@code .properties} files use equals signs. */
     private static final Pattern EQUALS_SIGN = Pattern.compile("(?m)^[ \t]*[^#!\\s=:]+[ \t]*=");
 
@@ -42,6 +43,13 @@ final class JavaProperties {
         if (YAML.matcher(text).find() && !EQUALS_SIGN.matcher(text).find()) {
             throw Problem.invalid("body",
                     ReasonCode.FILE_LOOKS_LIKE_YAML.of());
+        }
+    }
+
+    /** Otherwise all such lines would be one property {@code export}, with a name and perhaps a password as its value. */
+    static void rejectEnv(String text) {
+        if (EXPORT.matcher(text).find()) {
+            throw Problem.invalid("body", ReasonCode.FILE_LOOKS_LIKE_ENV.of());
         }
     }
 

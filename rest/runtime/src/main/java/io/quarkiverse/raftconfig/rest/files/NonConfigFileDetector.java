@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.files;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
@@ -28,6 +30,15 @@ public final class NonConfigFileDetector {
     private static final Set<String> ERROR_FIELDS = Set.of("error", "errors", "error_description", "error_uri", "message",
             "detail", "details", "stack", "documentation_url", "code", "status", "statuscode", "title", "type", "instance",
             "path", "timestamp", "request_id", "requestid", "reason");
+
+    private static final List<Map.Entry<String, Set<String>>> WRAPPERS = List.of(
+            Map.entry("AWS Parameter Store", Set.of("Parameters[0].Name", "Parameters[0].Type")),
+            Map.entry("AWS Parameter Store", Set.of("Parameters[0].Name", "Parameters[0].Value")),
+            Map.entry("AWS Parameter Store", Set.of("Parameter.Name", "Parameter.Value")),
+            Map.entry("AWS Secrets Manager", Set.of("ARN", "SecretString")),
+            Map.entry("AWS Secrets Manager", Set.of("SecretValues[0].SecretString")),
+            Map.entry("Vault", Set.of("request_id", "lease_duration")),
+            Map.entry("Vault", Set.of("metadata.created_time", "metadata.destroyed")));
 
     private NonConfigFileDetector() {
     }
@@ -53,7 +64,12 @@ public final class NonConfigFileDetector {
     public static void rejectValues(Map<String, @Nullable String> values, String text, FileFormat format, boolean replaces) {
         if (values.values().stream().allMatch(it -> it == null)) {
             return;
-        } else if (!(format == FileFormat.PROPERTIES && text.contains("=")) && isError(values, replaces)) {
+        }
+        String otherStore = otherStore(values.keySet());
+        if (otherStore != null) {
+            throw Problem.invalid("body", ReasonCode.FILE_NOT_CONFIGURATION.of("is a response of " + otherStore
+                    + ", not configuration. Import only its names and values, and write each secret as a secret"));
+        } else if (!(format.type().equals(MediaTypes.TEXT) && text.contains("=")) && isError(values, replaces)) {
             throw Problem.invalid("body", ReasonCode.FILE_NOT_CONFIGURATION.of("is an error response, not configuration. If it "
                     + "is configuration, send it as a .properties file with name=value"));
         } else if (format == FileFormat.PROPERTIES && replaces && !PROPERTY.matcher(text).find()) {
@@ -64,6 +80,11 @@ public final class NonConfigFileDetector {
                 || (values.containsKey("name") && hasList(values, "propertySources"))) {
             throw Problem.invalid("body", ReasonCode.FILE_IS_LISTING.of());
         }
+    }
+
+    /** The product whose command has printed these fields around its values; null if none has. */
+    private static @Nullable String otherStore(Set<String> names) {
+        return WRAPPERS.stream().filter(it -> names.containsAll(it.getValue())).map(Map.Entry::getKey).findFirst().orElse(null);
     }
 
     private static boolean hasList(Map<String, @Nullable String> values, String name) {

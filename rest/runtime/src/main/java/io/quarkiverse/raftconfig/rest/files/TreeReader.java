@@ -37,6 +37,7 @@ final class TreeReader {
 
     private final FileValueCollector values;
     private final UnaryOperator<String> unescape;
+    private int documents;
 
     /** @param unescape returns the value for a text in the file */
     TreeReader(FileValueCollector values, UnaryOperator<String> unescape) {
@@ -46,6 +47,7 @@ final class TreeReader {
 
     /** @param file the root of a document */
     void read(Node file) {
+        documents++;
         if (file instanceof MappingNode mapping) {
             if (mapping.getValue().isEmpty()) {
                 values.markEmptyOnPurpose();
@@ -54,7 +56,7 @@ final class TreeReader {
             if (ConfigMap.isList(members)) {
                 readConfigMaps(members);
             } else if (ConfigMap.isObject(members)) {
-                members(ConfigMap.data(members), 1).forEach(this::readEntry);
+                readObject(members);
             } else {
                 members.forEach((key, member) -> read(key == null ? "" : key, member, 1));
             }
@@ -64,13 +66,27 @@ final class TreeReader {
         }
     }
 
+    private void readObject(Map<@Nullable String, Node> object) {
+        MappingNode data = ConfigMap.data(object);
+        if (data == null) {
+            leaveOut(object);
+        } else {
+            members(data, 1).forEach(this::readEntry);
+        }
+    }
+
+    private void leaveOut(Map<@Nullable String, Node> object) {
+        values.addOtherObject(ConfigMap.otherObject(object, documents, it -> members(it, 1)));
+    }
+
     /** Their order has no meaning, so none may override another. */
     private void readConfigMaps(Map<@Nullable String, Node> list) {
         Map<String, String> found = new HashMap<>();
-        for (MappingNode data : ConfigMap.dataOfItems(list, item -> members(item, 1))) {
+        for (MappingNode data : ConfigMap.dataOfItems(list, item -> members(item, 1), this::leaveOut)) {
             FileValueCollector itemValues = values.ofSameSize();
             members(data, 2).forEach(new TreeReader(itemValues, unescape)::readEntry);
             itemValues.endDocument();
+            values.addNotesOf(itemValues);
             itemValues.byName().forEach((name, value) -> {
                 if (value != null && !value.equals(found.computeIfAbsent(name, first -> value))) {
                     throw Problem.invalid(RequestChecks.printable(name),
@@ -86,6 +102,7 @@ final class TreeReader {
         String text = entry instanceof ScalarNode scalar ? text(scalar) : null;
         if (!ConfigMap.readFile(name, text, values)) {
             read(name, entry, 1);
+            values.markVariable(name);
         }
     }
 

@@ -61,6 +61,8 @@ final class HttpHints {
             case FILE_LOOKS_LIKE_YAML ->
                 "Send it with Content-Type: application/yaml. If it is a .properties file, add format=properties "
                         + "to the request";
+            case FILE_LOOKS_LIKE_ENV -> "Import it with format=env";
+            case FILE_HAS_OTHER_OBJECT -> "To leave the other objects out, add skip=refused";
             case FILE_NOT_CONFIGURATION -> "Use curl with --fail";
             case FILE_LOOKS_LIKE_JSON ->
                 "If it is configuration, send it with Content-Type: application/json. Otherwise use curl with "

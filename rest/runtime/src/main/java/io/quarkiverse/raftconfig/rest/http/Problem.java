@@ -67,7 +67,7 @@ public final class Problem extends RuntimeException {
         return this;
     }
 
-    static Problem invalid(List<CodedViolation> violations) {
+    public static Problem invalid(List<CodedViolation> violations) {
         return violated(400, "invalid-request", "Invalid request", violations);
     }
 
@@ -98,6 +98,11 @@ public final class Problem extends RuntimeException {
                 "The request has no credentials, or they are invalid or have expired");
         challenge.forEach((name, value) -> problem.header(name.toString(), value));
         return problem;
+    }
+
+    /** Tells a client without a login where it can get a token. */
+    public void offerLogin(String issuer, String clientId) {
+        body.putObject("login").put("issuer", issuer).put("clientId", clientId);
     }
 
     /** The credentials may be valid: clients must not ask the user to log in again. */

@@ -9,11 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
@@ -51,12 +48,11 @@ public final class TextDecoder {
      * Reads a file of properties. Invalid bytes are accepted in comments: Quarkus reads such files too, and old files have
      * comments in ISO-8859-1.
      *
-     * @param reader returns the values for the text of the file
+     * @param reader returns the content for the text of the file. Its {@code toString} must have all names and values
      * @throws Problem as {@link #decode} if a name or value has invalid bytes; also if the text has NUL characters, because
      *         UTF-16 without a byte order mark looks like that
      */
-    public static SortedMap<String, @Nullable String> readFile(byte[] file, Charset declared,
-            Function<String, SortedMap<String, @Nullable String>> reader) {
+    public static <T> T readFile(byte[] file, Charset declared, Function<String, T> reader) {
         String text;
         try {
             text = decode(file, declared);
@@ -69,15 +65,14 @@ public final class TextDecoder {
         return reader.apply(text);
     }
 
-    private static SortedMap<String, @Nullable String> readWithoutComments(String text, Problem invalid,
-            Function<String, SortedMap<String, @Nullable String>> reader) {
-        SortedMap<String, @Nullable String> values;
+    private static <T> T readWithoutComments(String text, Problem invalid, Function<String, T> reader) {
+        T values;
         try {
             values = reader.apply(text);
         } catch (Problem e) {
             throw invalid;
         }
-        if (values.toString().indexOf(REPLACEMENT) >= 0 || text.indexOf('\0') >= 0) {
+        if (String.valueOf(values).indexOf(REPLACEMENT) >= 0 || text.indexOf('\0') >= 0) {
             throw invalid;
         }
         return values;

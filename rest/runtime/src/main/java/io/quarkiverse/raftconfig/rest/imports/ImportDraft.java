@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.ReasonViews;
+import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.writes.DriftSearch;
@@ -130,8 +131,10 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
     ObjectNode addTo(ObjectNode view) {
         if (file.options().skipsRefused() || !diff.skipped().isEmpty()) {
             ArrayNode skipped = view.putArray("skipped");
-            diff.skipped().forEach(it -> ReasonViews.add(skipped.addObject().put("name", it.name()), "reason", it.reason()));
+            Stream.concat(file.content().skipped().stream(), diff.skipped().stream())
+                    .forEach(it -> ReasonViews.add(skipped.addObject().put("name", it.name()), "reason", it.reason()));
         }
+        EffectViews.addIfAny(view, "unresolvedVariables", List.copyOf(file.content().variables()));
         if (file.options().source() != null) {
             PropertyViews.addDrift(view, drift);
             confirmed.stream().map(Change::name).forEach(view.putArray("confirmed")::add);

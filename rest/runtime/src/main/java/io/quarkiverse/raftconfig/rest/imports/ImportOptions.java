@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.rest.imports;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
@@ -21,6 +23,7 @@ import io.quarkiverse.raftconfig.writes.ImportSource;
  * The parameters that only imports have.
  *
  * @param replaces whether to remove properties that the file does not have
+ * @param replacedProfiles of the properties with a profile, only those of these profiles are removed; null for all
  * @param skipsRefused whether to leave out properties that can't be stored, and import the others
  * @param prefix of the stored names that it may change; empty for all
  * @param isOfFlags whether the file is one of flagd
@@ -28,7 +31,7 @@ import io.quarkiverse.raftconfig.writes.ImportSource;
  * @param source null if the file has none
  * @param keepsDrift whether to leave out what others have changed since the last import from the source
  */
-record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile application, String prefix, boolean isOfFlags,
+record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, boolean skipsRefused, ApplicationFile application, String prefix, boolean isOfFlags,
         boolean keepsSecrets,
         boolean keepsLogLevels, @Nullable ImportSource source, boolean keepsDrift, ImportSafeguards safeguards) {
 
@@ -50,9 +53,21 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
         ImportSafeguards safeguards = new ImportSafeguards(removalsMax(call), call.oneOf("unused", "reject") != null,
                 drift == null || drift.equals("reject") ? source : null, source != null && !"overwrite".equals(drift),
                 List.of());
-        return new ImportOptions("replace".equals(call.oneOf("mode", "merge", "replace")),
+        return new ImportOptions("replace".equals(call.oneOf("mode", "merge", "replace")), replacedProfiles(call),
                 call.oneOf("skip", "refused") != null, application, prefix, isOfFlags, call.oneOf("secrets", "missing") != null,
                 call.oneOf("logLevels", "keep") != null, source, "keep".equals(drift), safeguards);
+    }
+
+    private static @Nullable Set<String> replacedProfiles(ApiCall call) {
+        String given = call.get("replaceProfiles");
+        if (given == null) {
+            return null;
+        }
+        List<String> profiles = given.isEmpty() ? List.of() : List.of(given.split(",", -1));
+        if (!profiles.stream().allMatch(PropertyName::isProfile)) {
+            call.checks().addViolation("replaceProfiles", "must be names of profiles, separated by commas, such as prod,orders");
+        }
+        return Set.copyOf(profiles);
     }
 
     private static @Nullable ImportSource source(ApiCall call, WriteRequest request, String prefix) {
@@ -90,6 +105,10 @@ record ImportOptions(boolean replaces, boolean skipsRefused, ApplicationFile app
 
     /** Whether {@code stored} may be removed if the file lacks it. A flagd file has no lists, and no values but flags. */
     boolean mayRemove(Property stored) {
+        String profile = ParsedName.of(stored.name()).profile();
+        if (replacedProfiles != null && profile != null && !replacedProfiles.contains(profile)) {
+            return false;
+        }
         return !isOfFlags || (replaces && FeatureFlags.isValue(stored.value()));
     }
 

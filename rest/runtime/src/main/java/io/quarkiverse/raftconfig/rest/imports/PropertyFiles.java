@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -40,6 +41,7 @@ import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
@@ -67,6 +69,7 @@ import io.quarkiverse.raftconfig.writes.ImportDrift;
 import io.quarkiverse.raftconfig.writes.ImportWrite;
 import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -79,6 +82,8 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 public final class PropertyFiles {
     private static final String[] FORMATS = { "properties", "yaml", "json", FlagdFile.FORMAT };
 
+    private static final String[] IMPORTED_FORMATS = { "properties", "yaml", "json", FlagdFile.FORMAT, "env" };
+
     private final Responses responses;
     private final WriteResponses writeResponses;
     private final ConfigClient client;
@@ -86,12 +91,14 @@ public final class PropertyFiles {
     private final OverrideResolver overrideResolver;
     private final PropertyUsageAnalyzer usageAnalyzer;
     private final OverrideSearch overrideSearch;
+    private final VariableNames variableNames;
     private final Supplier<Collection<ApplicationBuild>> builds;
 
     /** @param builds that run, as far as this node knows them */
     public PropertyFiles(Responses responses, WriteResponses writeResponses, ConfigClient client,
             OverrideResolver overrideResolver,
-            PropertyUsageAnalyzer usageAnalyzer, OverrideSearch overrideSearch, Supplier<Collection<ApplicationBuild>> builds) {
+            PropertyUsageAnalyzer usageAnalyzer, OverrideSearch overrideSearch, VariableNames variableNames,
+            Supplier<Collection<ApplicationBuild>> builds) {
         this.responses = responses;
         this.writeResponses = writeResponses;
         this.client = client;
@@ -99,15 +106,15 @@ public final class PropertyFiles {
         this.overrideResolver = overrideResolver;
         this.usageAnalyzer = usageAnalyzer;
         this.overrideSearch = overrideSearch;
+        this.variableNames = variableNames;
         this.builds = builds;
     }
 
-    /**
-     * One import.
-     *
-     * @param values of the file by name; null for names without a value, such as secrets in an export
-     */
-    record Import(WriteRequest request, SortedMap<String, @Nullable String> values, ImportOptions options) {
+    /** One import. */
+    record Import(WriteRequest request, FileContent content, ImportOptions options) {
+        SortedMap<String, @Nullable String> values() {
+            return content.values();
+        }
     }
 
     public Uni<ResponseBuilder> export(ApiCall call) {
@@ -168,7 +175,7 @@ public final class PropertyFiles {
             // A repetition is recognized by its key and its revision.
             call.checks().addViolation("ifMatch", "must be an ETag instead of * if there is an Idempotency-Key");
         }
-        String named = call.oneOf("format", FORMATS);
+        String named = call.oneOf("format", IMPORTED_FORMATS);
         ImportOptions options = ImportOptions.of(call, request, FlagdFile.FORMAT.equals(named));
         Caller caller = Caller.of(call);
         if (options.replaces()) {
@@ -180,20 +187,24 @@ public final class PropertyFiles {
         byte[] sent = call.body();
         return Uni.createFrom().item(() -> TextDecoder.readFile(sent, declared, text -> {
             if (options.isOfFlags()) {
-                return readFlags(format, text, options);
+                return FileContent.of(readFlags(format, text, options));
             }
             FlagdFile.reject(text, format, client.validator().limits().importBytes());
             if (named == null) {
                 format.rejectOthers(text);
             }
             return read(format, text, options);
-        })).runSubscriptionOn(Infrastructure.getDefaultWorkerPool()).flatMap(values -> {
-            Collection<String> written = Caller.withLists(values.keySet().stream().filter(options::covers).toList());
-            // The import is rejected only if it changes them, and can skip them.
-            written.removeIf(caller.rights()::needAdminFor);
-            caller.require(Right.WRITE, written);
-            return write(new Import(request, values, options));
-        });
+        })).runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
+                .flatMap(content -> variableNames.resolve(content, options, caller.rights()))
+                .flatMap(content -> write(permitted(new Import(request, content, options), caller)));
+    }
+
+    private static Import permitted(Import file, Caller caller) {
+        Collection<String> written = Caller.withLists(file.values().keySet().stream().filter(file.options()::covers).toList());
+        // The import is rejected only if it changes them, and can skip them.
+        written.removeIf(caller.rights()::needAdminFor);
+        caller.require(Right.WRITE, written);
+        return file;
     }
 
     private SortedMap<String, @Nullable String> readFlags(FileFormat format, String text, ImportOptions options) {
@@ -209,13 +220,18 @@ public final class PropertyFiles {
     }
 
     /**
-     * The values by name. A file without any is rejected, unless it is <code>{}</code>: it can come from a mistyped file name
+     * A file without values is rejected, unless it is <code>{}</code>: it can come from a mistyped file name
      * or a failed export, and would remove all properties in mode replace.
      */
-    private SortedMap<String, @Nullable String> read(FileFormat format, String text, ImportOptions options) {
+    private FileContent read(FileFormat format, String text, ImportOptions options) {
         NonConfigFileDetector.rejectText(text, format);
         Predicate<String> isSecret = new ImportedSecrets(client.state().table(), names, Map.of())::isSecret;
         FileValueCollector file = format.read(text, client.validator().limits().importBytes());
+        List<CodedViolation> otherObjects = file.otherObjects().stream().limit(WriteValidator.IMPORT_VIOLATIONS_MAX)
+                .map(it -> it.at("body")).toList();
+        if (!otherObjects.isEmpty() && !options.skipsRefused()) {
+            throw Problem.invalid(otherObjects);
+        }
         List<ApplicationBuild> running = options.application().running(builds.get());
         options.application().requireOneApplication(running);
         String missing = options.application().missingProfile(file.byName().keySet(), running);
@@ -241,7 +257,8 @@ public final class PropertyFiles {
         if (options.replaces() && file.isOnlyForProfiles() && !options.prefix().startsWith("%")) {
             throw Problem.invalid("body", ReasonCode.FILE_FOR_SOME_PROFILES.of());
         }
-        return values;
+        return new FileContent(values, file.variables().stream().map(options.application()::stored)
+                .filter(it -> values.get(it) != null).collect(Collectors.toCollection(TreeSet::new)), otherObjects);
     }
 
     /**
@@ -323,7 +340,10 @@ public final class PropertyFiles {
     private Uni<ResponseBuilder> write(ImportDraft draft) {
         Import file = draft.file();
         ImportDiff diff = draft.diff();
+        Set<String> variables = file.content().variables();
         return client.write(draft.write().with(Write.Option.AFTER_READ))
+                .onFailure(it -> it instanceof Refused && !variables.isEmpty())
+                .transform(refused -> VariableNames.explain(refused, variables))
                 .onFailure(it -> it instanceof Refused && !file.options().skipsRefused()
                         && diff.withoutHalves(client, usageAnalyzer).changes().size() < diff.changes().size())
                 .transform(refused -> Problem.notImported(false, CodedExceptions.violationsOf(refused)))

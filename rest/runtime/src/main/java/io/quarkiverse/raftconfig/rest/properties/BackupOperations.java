@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest.properties;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
@@ -11,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.ETags;
@@ -33,8 +35,12 @@ public final class BackupOperations {
     private final ConfigClient client;
 
     private final WriteResponses writeResponses;
+    private final Predicate<StoredToken> isValid;
 
-    public BackupOperations(Responses responses, ConfigClient client, WriteResponses writeResponses) {
+    /** @param isValid whether this node accepts the holders of a token */
+    public BackupOperations(Responses responses, ConfigClient client, WriteResponses writeResponses,
+            Predicate<StoredToken> isValid) {
+        this.isValid = isValid;
         this.responses = responses;
         this.client = client;
 
@@ -87,7 +93,10 @@ public final class BackupOperations {
                 .put("nodeId", backup.nodeId())
                 .put("takenAt", Instant.ofEpochMilli(backup.takenAtMillis()).toString());
         // Those that were withdrawn since are valid again.
-        backup.state().visible().tokens().forEach(token -> view.withArray("tokens").add(PropertyViews.token(token)));
+        for (StoredToken token : backup.state().visible().tokens()) {
+            ObjectNode entry = PropertyViews.token(token);
+            view.withArray("tokens").add(isValid.test(token) ? entry : entry.put("invalid", true));
+        }
         return writeResponses.response(request, 200, backup.revision(), view);
     }
 }

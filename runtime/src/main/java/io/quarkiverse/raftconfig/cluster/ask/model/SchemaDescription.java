@@ -9,15 +9,25 @@ import org.jspecify.annotations.Nullable;
  * What one build of an application declares, as {@code GET /schema} shows it.
  *
  * @param deployed what one instance would use if nothing were stored; null if it does not say
+ * @param live the parts in the setting {@code live} of the build; null if it does not say
  */
-public record SchemaDescription(List<Declared> declarations, List<Mapping> mappings, @Nullable List<Deployed> deployed) {
+public record SchemaDescription(List<Declared> declarations, List<Mapping> mappings, @Nullable List<Deployed> deployed,
+        @Nullable List<String> live) {
+    public SchemaDescription(List<Declared> declarations, List<Mapping> mappings, @Nullable List<Deployed> deployed) {
+        this(declarations, mappings, deployed, null);
+    }
+
 
     public SchemaDescription(List<Declared> declarations, List<Mapping> mappings) {
         this(declarations, mappings, null);
     }
 
     public SchemaDescription with(@Nullable List<Deployed> values) {
-        return new SchemaDescription(declarations, mappings, values);
+        return new SchemaDescription(declarations, mappings, values, live);
+    }
+
+    public SchemaDescription withLive(@Nullable List<String> parts) {
+        return new SchemaDescription(declarations, mappings, deployed, parts);
     }
 
     /** @param value null if it is hidden. So is one that is too long to be sent */

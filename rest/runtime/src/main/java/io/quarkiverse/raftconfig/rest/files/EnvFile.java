@@ -1,0 +1,89 @@
+package io.quarkiverse.raftconfig.rest.files;
+
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+
+/**
+ * Reads {@code .env} files, in the syntax that shells, Docker Compose and the dotenv libraries have in common. Quarkus reads such
+ * a file as {@code .properties}, which would keep {@code export} and the quotes. Variables in a value are not expanded.
+ */
+final class EnvFile {
+    private static final String BLANKS = "\\h*+";
+    private static final Pattern IGNORED = Pattern.compile(BLANKS + "(?:#[^\n]*+)?(?:\n|\\z)");
+    /** The lookahead keeps the blanks before a comment, which tell it from a value that begins with {@code #}. */
+    private static final Pattern NAME = Pattern
+            .compile(BLANKS + "(?:export\\h++)?([^\\s=#]++)" + BLANKS + "=(?:\\h++(?!#))?");
+    private static final Pattern SINGLE_QUOTED = Pattern.compile("'([^']*+)'");
+    private static final Pattern DOUBLE_QUOTED = Pattern.compile("(?s)\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+    /** A comment begins with a blank and {@code #}. Typographic quotes come from a word processor, and are a mistake. */
+    private static final Pattern UNQUOTED = Pattern.compile("(?![\"'\u201c\u201e\u2018])((?:\\h*+(?<!\\h(?=#))[^\\h\n]++)*+)");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\"\\\\$])");
+
+    private final String text;
+    private int position;
+
+    private EnvFile(String text) {
+        this.text = text.replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    static void read(String text, FileValueCollector values) {
+        EnvFile file = new EnvFile(text);
+        while (file.position < file.text.length()) {
+            if (file.take(IGNORED) == null) {
+                file.readVariable(values);
+            }
+        }
+        values.endDocument();
+    }
+
+    private void readVariable(FileValueCollector values) {
+        int start = position;
+        MatchResult name = take(NAME);
+        if (name == null) {
+            throw invalid(start, "must have the form NAME=value");
+        }
+        String value = value();
+        if (value == null || take(IGNORED) == null) {
+            throw invalid(start, "must have its whole value in straight quotes, or in none");
+        }
+        values.add(name.group(1), value);
+        values.markVariable(name.group(1));
+    }
+
+    private @Nullable String value() {
+        MatchResult quoted = take(DOUBLE_QUOTED);
+        if (quoted != null) {
+            return ESCAPE.matcher(quoted.group(1)).replaceAll(it -> switch (it.group(1)) {
+                case "n" -> "\n";
+                case "r" -> "\r";
+                case "t" -> "\t";
+                default -> Matcher.quoteReplacement(it.group(1));
+            });
+        }
+        MatchResult literal = take(text.startsWith("'", position) ? SINGLE_QUOTED : UNQUOTED);
+        return literal == null ? null : literal.group(1);
+    }
+
+    /** Moves on if {@code pattern} matches here. Returns null otherwise. */
+    private @Nullable MatchResult take(Pattern pattern) {
+        Matcher match = pattern.matcher(text).region(position, text.length());
+        if (!match.lookingAt()) {
+            return null;
+        }
+        position = match.end();
+        return match;
+    }
+
+    /** The message does not quote the line, which may have a secret. */
+    private Problem invalid(int start, String rule) {
+        long line = 1 + text.chars().limit(start).filter(it -> it == '\n').count();
+        return Problem.invalid("body",
+                ReasonCode.FILE_SYNTAX.of("is not a valid .env file: line " + line + " " + rule).with("line", line));
+    }
+}
