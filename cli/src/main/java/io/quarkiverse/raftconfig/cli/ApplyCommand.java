@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.cli;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
@@ -17,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Make the store equal to a file. Shows the changes, and asks.", footer = """
+@Command(header = { "raft-config apply orders.properties --app orders", "raft-config apply .env --app orders --mode merge --dry-run" }, description = "Make the store equal to a file. Shows the changes, and asks.", footer = """
 
         The source is the path of the file in its Git repository, and the history gets the commit.
         Secrets that the store has are kept, except in a list that changes.
@@ -29,10 +27,10 @@ import picocli.CommandLine.Parameters;
           - somebody removed a property that this source never wrote: it is created again;
           - a temporary value ended: the end counts as a change by hand.""")
 final class ApplyCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE", description = "A .properties, .yaml or .json file.")
+    @Parameters(paramLabel = "FILE", description = "A .properties, .yaml, .json or .env file, or ConfigMaps. - is standard input.")
     Path file = Path.of("");
 
-    @Option(names = "--format", paramLabel = "FORMAT", description = "properties, yaml, json or flagd. Default: the extension of the file.")
+    @Option(names = "--format", paramLabel = "FORMAT", description = "properties, yaml, json, env or flagd. Default: the extension of the file.")
     @Nullable
     String format;
 
@@ -68,13 +66,9 @@ final class ApplyCommand implements Callable<Integer> {
         } else if (!unused.equals("reject") && !unused.equals("accept")) {
             throw CommandFailure.usage("--unused must be reject or accept.");
         }
-        byte[] content;
-        try {
-            content = Files.readAllBytes(file);
-        } catch (IOException e) {
-            throw CommandFailure.ofFile("read", file, e);
-        }
-        GitFile origin = GitFile.of(file);
+        FileArgument argument = new FileArgument(file);
+        byte[] content = argument.read(context);
+        GitFile origin = argument.isStandard() ? new GitFile("standard-input", null) : GitFile.of(file, guards.source != null);
         Json response = new ConfirmedWrite(context, context.store(), guards.prefix,
                 asDryRun -> request(content, origin, asDryRun), UnaryOperator.identity())
                 .run(change.write.isDryRun, isConfirmed);
@@ -83,7 +77,9 @@ final class ApplyCommand implements Callable<Integer> {
     }
 
     private Request request(byte[] content, GitFile origin, boolean asDryRun) {
-        Request request = context.request("POST", "import").body(Request.mediaType(file), content).with("format", format)
+        FileArgument argument = new FileArgument(file);
+        Request request = context.request("POST", "import").body(argument.mediaType(), content)
+                .with("format", format == null && argument.isEnv() ? "env" : format)
                 .with("profile", profile).with("unused", unused.equals("reject") ? unused : null)
                 .with("commit", origin.commit());
         return change.addTo(guards.addTo(request, origin.path()), asDryRun, context.terminal());

@@ -6,12 +6,14 @@ import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.report.ProposalReport;
+import io.quarkiverse.raftconfig.cli.report.RestartAdvice;
+import io.quarkiverse.raftconfig.cli.report.WriteReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Approve the proposal of somebody else. Shows it, and asks.")
+@Command(header = { "raft-config approve 42", "raft-config approve 42 --dry-run" }, description = "Approve the proposal of somebody else. Shows it, and asks.")
 final class ApproveCommand implements Runnable {
     @Parameters(paramLabel = "PROPOSAL", description = "The number of the proposal.")
     long number;
@@ -40,9 +42,11 @@ final class ApproveCommand implements Runnable {
                     .filter(it -> it.text("revision").equals(id)).findFirst()
                     .orElseThrow(() -> new CommandFailure(ExitCode.NOT_FOUND,
                             "There is no proposal " + id + ". raft-config proposals lists those that are open."));
-            context.confirm(ProposalReport.of(proposal), "Approve this in " + store.name() + "?");
+            context.confirm(ProposalReport.of(proposal), "Approve this in " + store.title() + "?");
         }
         Request request = write.addTo(context.request("POST", "proposals", id, "approval"), write.isDryRun);
-        context.showWrite(store.send(trialOptions.addTo(request, context.terminal())).json());
+        Json response = store.send(trialOptions.addTo(request, context.terminal())).json();
+        // A proposal may have shared names too, so all names are shown as they are stored.
+        context.show(response, () -> new WriteReport(context.remedies(), null, new RestartAdvice(store)).of(response));
     }
 }

@@ -13,13 +13,14 @@ import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.Response;
+import io.quarkiverse.raftconfig.cli.terminal.StreamKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Save the whole store to a file. For administrators.", footer = "%nThe file contains secrets, so only you can read it.")
+@Command(header = { "raft-config backup config.backup", "raft-config backup - | gzip > config.backup.gz" }, description = "Save the whole store to a file. For administrators.", footer = "%nThe file contains secrets, so only you can read it.")
 final class BackupCommand implements Runnable {
-    @Parameters(paramLabel = "FILE", description = "A file that does not exist yet.")
+    @Parameters(paramLabel = "FILE", description = "A file that does not exist yet. - is standard output.")
     Path file = Path.of("");
 
     @Option(names = "--local", description = "Read what one node has, also without a leader.")
@@ -34,11 +35,20 @@ final class BackupCommand implements Runnable {
     @Override
     public void run() {
         context.requireWholeStore();
+        boolean isPrinted = new FileArgument(file).isStandard();
+        if (isPrinted && context.terminal().outputKind().get() == StreamKind.TERMINAL) {
+            throw CommandFailure.usage("A backup is not text. Name a file, or redirect standard output.");
+        }
         Response backup = context.store().send(Request.get("backup").with("consistency", isLocal ? "local" : null)
                 .header("Accept", "application/octet-stream"));
         if (!isIntact(backup.body())) {
             throw new CommandFailure(ExitCode.NOT_REACHABLE,
                     "The backup was not saved, because its checksum does not match. Try again, and check any proxy.");
+        }
+        if (isPrinted) {
+            context.terminal().printBytes(backup.body());
+            context.requirePrinted();
+            return;
         }
         try {
             save(backup.body());

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.cli;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,9 @@ import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.Response;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.client.StoreSettings;
+import io.quarkiverse.raftconfig.cli.report.OwnNames;
 import io.quarkiverse.raftconfig.cli.report.Remedies;
+import io.quarkiverse.raftconfig.cli.report.RestartAdvice;
 import io.quarkiverse.raftconfig.cli.report.WriteReport;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 import picocli.CommandLine.Command;
@@ -28,7 +32,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** One run of {@code raft-config}: the options that all commands have, and what these select. */
-@Command(name = "raft-config", versionProvider = CommandContext.Version.class, synopsisSubcommandLabel = "COMMAND", description = "Reads and changes the properties of a store, through its HTTP API.", footer = """
+@Command(name = "raft-config", versionProvider = CommandContext.Version.class, synopsisSubcommandLabel = "COMMAND", header = {
+        "raft-config set greeting Hello --app orders", "raft-config list --app orders" }, description = "Reads and changes the properties of a store, through its HTTP API.", footer = """
 
         Stores are named in ~/.config/raft-config/stores.properties, or in the file RAFT_CONFIG_STORES:
           default=staging
@@ -37,8 +42,9 @@ import picocli.CommandLine.ScopeType;
           staging.ca-file=/etc/ssl/acme.pem
 
         Variables override the file: RAFT_CONFIG_STAGING_URL, _USER, _CA_FILE.
-        Credentials come from RAFT_CONFIG_STAGING_PASSWORD or _ACCESS_TOKEN, or from a prompt.
-        Without the name of a store, as in RAFT_CONFIG_PASSWORD, a variable applies to all stores.""")
+        Credentials come from RAFT_CONFIG_STAGING_PASSWORD or _ACCESS_TOKEN, from login, or from a prompt.
+        Without the name of a store, as in RAFT_CONFIG_PASSWORD, a variable applies to all stores.
+        A proxy comes from https_proxy or http_proxy, and no_proxy.""")
 final class CommandContext {
     private static final int PAGE = 1000;
 
@@ -66,7 +72,9 @@ final class CommandContext {
 
     private final Terminal terminal;
     private final Map<String, String> environment;
+    private final List<StoreClient> stores = new ArrayList<>();
     private @Nullable StoreClient store;
+    private boolean hasReadInput;
     private Remedies remedies = new Remedies(Set.of());
 
     CommandContext(Terminal terminal, Map<String, String> environment) {
@@ -91,7 +99,7 @@ final class CommandContext {
     /** The store of {@code --store}. */
     StoreClient store() {
         if (store == null) {
-            store = new StoreClient(new StoreSettings(storeName, environment), timeout(), terminal);
+            store = open(storeName);
         }
         return store;
     }
@@ -101,7 +109,17 @@ final class CommandContext {
         if (storeName != null) {
             throw CommandFailure.usage("This command names both stores in its arguments. Leave out --store.");
         }
-        return new StoreClient(new StoreSettings(name, environment), timeout(), terminal);
+        return open(name);
+    }
+
+    private StoreClient open(@Nullable String name) {
+        StoreClient opened = new StoreClient(new StoreSettings(name, environment), timeout(), terminal);
+        stores.add(opened);
+        return opened;
+    }
+
+    boolean hasWritten() {
+        return stores.stream().anyMatch(StoreClient::hasWritten);
     }
 
     private Duration timeout() {
@@ -150,8 +168,23 @@ final class CommandContext {
         }
     }
 
-    void showWrite(Json response) {
-        show(response, () -> WriteReport.of(response, remedies));
+    /** @param forPeople gets the result with the names that the user knows */
+    void showOwn(Json result, Function<Json, List<String>> forPeople) {
+        show(result, () -> forPeople.apply(OwnNames.shorten(result, application)));
+    }
+
+    WriteReport writeReport(StoreClient written) {
+        return new WriteReport(remedies, application, new RestartAdvice(written));
+    }
+
+    /** All of standard input. */
+    byte[] readInput() {
+        hasReadInput = true;
+        try {
+            return terminal.in().readAllBytes();
+        } catch (IOException e) {
+            throw CommandFailure.usage("Can't read standard input: " + e.getMessage() + ".");
+        }
     }
 
     void showSaved(Response download, Path file) {
@@ -164,16 +197,22 @@ final class CommandContext {
     /** For output that a script would take for complete. */
     void requirePrinted() {
         if (terminal.isClosed()) {
-            throw CommandFailure.usage("The output is incomplete, because standard output is closed or its disk is full.");
+            throw incompleteOutput();
         }
+    }
+
+    static CommandFailure incompleteOutput() {
+        return CommandFailure.usage("The output is incomplete, because standard output is closed or its disk is full.");
     }
 
     /** @throws CommandFailure unless the user agrees */
     void confirm(List<String> preview, String question) {
         terminal.note(preview);
         terminal.note("");
-        String answer = terminal.ask(question + " [y/N] ").orElseThrow(() -> new CommandFailure(ExitCode.REJECTED,
-                "Nothing was changed, because there was no answer. In a script, add --yes."));
+        String prompt = question + " [y/N] ";
+        String answer = (hasReadInput ? terminal.askAtKeyboard(prompt) : terminal.ask(prompt))
+                .orElseThrow(() -> new CommandFailure(ExitCode.REJECTED,
+                        "Nothing was changed, because there was no answer. In a script, add --yes."));
         if (!answer.equalsIgnoreCase("y") && !answer.equalsIgnoreCase("yes")) {
             throw new CommandFailure(ExitCode.REJECTED, "Nothing was changed.");
         }

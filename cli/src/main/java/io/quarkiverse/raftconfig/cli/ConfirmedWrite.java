@@ -30,9 +30,15 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
      * @param isConfirmed whether to write without a question
      */
     Json run(boolean isDryRun, boolean isConfirmed) {
-        Json response = isDryRun ? preview() : write(isConfirmed);
-        context.showWrite(response);
-        return response;
+        WriteReport report = context.writeReport(store);
+        Result result = isDryRun ? new Result(preview(), Json.MISSING) : write(isConfirmed, report);
+        context.show(result.response, () -> result.shown.isMissing() ? report.of(result.response)
+                : report.after(result.shown, result.response));
+        return result.response;
+    }
+
+    /** @param shown the preview that the user has confirmed; missing if there was none */
+    private record Result(Json response, Json shown) {
     }
 
     /** Whether the response to a dry run has nothing to write. */
@@ -44,8 +50,8 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
         return completion.apply(store.send(request.apply(true).header("If-Match", "*")).json());
     }
 
-    private Json write(boolean isConfirmed) {
-        String confirmed = "";
+    private Result write(boolean isConfirmed, WriteReport report) {
+        Json shown = Json.MISSING;
         long deadline = store.deadline();
         while (true) {
             String revision = store.send(context.request("GET", "properties").with("prefix", prefix).with("limit", 1)).json()
@@ -53,15 +59,15 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
             if (!isConfirmed) {
                 Json preview = preview();
                 if (isEmpty(preview)) {
-                    return preview.with("dryRun", null).with("revision", Long.valueOf(revision));
-                } else if (!actions(preview).equals(confirmed)) {
-                    context.confirm(WriteReport.of(preview, context.remedies()), "Make these changes in " + store.name() + "?");
-                    confirmed = actions(preview);
+                    return new Result(preview.with("dryRun", null).with("revision", Long.valueOf(revision)), Json.MISSING);
+                } else if (shown.isMissing() || !actions(preview).equals(actions(shown))) {
+                    context.confirm(report.of(preview), "Make these changes in " + store.title() + "?");
+                    shown = preview;
                     deadline = store.deadline();
                 }
             }
             try {
-                return completion.apply(store.send(request.apply(false).ifMatch(revision)).json());
+                return new Result(completion.apply(store.send(request.apply(false).ifMatch(revision)).json()), shown);
             } catch (CommandFailure failure) {
                 if (!failure.is("revision-mismatch") || System.nanoTime() - deadline > 0) {
                     throw failure;

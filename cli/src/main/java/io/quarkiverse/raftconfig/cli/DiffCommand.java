@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Compare two stores.", footer = "%n+ is only in FROM, - is only in TO, and ~ shows the value of TO before that of FROM.%nSecrets are compared by name. Temporary values are ignored.")
+@Command(header = { "raft-config diff staging production --app orders", "raft-config diff staging production --exit-code" }, description = "Compare two stores.", footer = "%n+ is only in FROM, - is only in TO, and ~ shows the value of TO before that of FROM.%nSecrets are compared by name. Temporary values are ignored.")
 final class DiffCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "FROM", description = "A store, such as staging.")
     String from = "";
@@ -38,15 +38,20 @@ final class DiffCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        StoreClient source = context.store(from);
-        StoreClient target = context.store(to);
-        List<Json> changes = ExportedProperties.of(context, source, prefix)
-                .differencesFrom(ExportedProperties.of(context, target, prefix));
+        StorePair stores = StorePair.of(context, from, to, prefix);
+        StoreClient source = stores.source();
+        StoreClient target = stores.target();
+        ExportedProperties export = stores.export(source);
+        List<Json> changes = export.differencesFrom(stores.export(target));
+        if (export.names().isEmpty() && changes.isEmpty()) {
+            KnownApplications.require(context, source, target);
+            context.terminal().note("Neither store has such properties.");
+        }
         String summary = "From " + source.name() + " to " + target.name() + ": "
                 + ValueFormat.count(changes.size(), "difference")
                 + ".";
-        context.show(Json.EMPTY.with("from", source.name()).with("to", target.name()).with("changes", changes),
-                () -> Stream.concat(Stream.of(summary), changes.stream().map(ChangeLines::of)).toList());
+        context.showOwn(Json.EMPTY.with("from", source.name()).with("to", target.name()).with("changes", changes),
+                shown -> Stream.concat(Stream.of(summary), shown.list("changes").stream().map(ChangeLines::of)).toList());
         return (reportsDifferences && !changes.isEmpty() ? ExitCode.DIFFERENT : ExitCode.DONE).number();
     }
 }

@@ -3,10 +3,14 @@ package io.quarkiverse.raftconfig.cli;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
+import io.quarkiverse.raftconfig.cli.report.OwnNames;
 import io.quarkiverse.raftconfig.cli.report.ProblemReport;
+import io.quarkiverse.raftconfig.cli.terminal.StreamKind;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IExecutionStrategy;
@@ -18,6 +22,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Turns everything that can go wrong in a run into a message and an exit code. */
 record ErrorHandler(
         CommandContext context) implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
+    /** The commands of similar tools, with ours. */
+    private static final Map<String, String> SYNONYMS = Map.of("delete", "unset", "del", "unset", "rm", "unset", "remove",
+            "unset", "put", "set", "write", "set", "read", "get", "ls", "list", "import", "apply");
     @Override
     public int execute(ParseResult parsed) {
         try {
@@ -27,7 +34,20 @@ record ErrorHandler(
         }
         List<CommandLine> commands = parsed.asCommandLineList();
         context.select(commands.get(commands.size() - 1).getCommandSpec());
-        return new CommandLine.RunLast().execute(parsed);
+        if (commands.stream().anyMatch(CommandLine::isUsageHelpRequested)) {
+            HelpLayout.apply(commands.get(0));
+        }
+        int exitCode = new CommandLine.RunLast().execute(parsed);
+        // The reader of a pipe, such as head, may end when it has what it wants.
+        boolean isOutputLost = context.terminal().isClosed() && context.terminal().outputKind().get() != StreamKind.PIPE;
+        return isOutputLost ? report(lostOutput()) : exitCode;
+    }
+
+    private CommandFailure lostOutput() {
+        return context.hasWritten()
+                ? new CommandFailure(ExitCode.OUTCOME_UNKNOWN,
+                        "The store has accepted the request, but its response can't be printed: standard output is closed or its disk is full.")
+                : CommandContext.incompleteOutput();
     }
 
     @Override
@@ -35,13 +55,18 @@ record ErrorHandler(
         List<String> lines = new ArrayList<>();
         if (error instanceof UnmatchedArgumentException unmatched) {
             lines.add(withoutValues(unmatched));
-            unmatched.getSuggestions().stream().limit(1).forEach(it -> lines.add("Did you mean " + it + "?"));
+            Stream.concat(synonym(unmatched), unmatched.getSuggestions().stream()).limit(1).forEach(it -> lines.add("Did you mean " + it + "?"));
         } else {
             lines.add(error.getMessage() + ".");
         }
         lines.add("See " + error.getCommandLine().getCommandSpec().qualifiedName() + " --help.");
         context.terminal().note(lines);
         return ExitCode.USAGE.number();
+    }
+
+    private static Stream<String> synonym(UnmatchedArgumentException error) {
+        boolean isOfRoot = error.getCommandLine().getParent() == null;
+        return error.getUnmatched().stream().limit(isOfRoot ? 1 : 0).flatMap(it -> Stream.ofNullable(SYNONYMS.get(it)));
     }
 
     /** Picocli would repeat the arguments, and one of them may be a secret. */
@@ -68,11 +93,11 @@ record ErrorHandler(
     }
 
     private int report(CommandFailure failure) {
-        context.terminal().note(failure.lines());
         if (!failure.problem().isMissing()) {
-            context.terminal().note(ProblemReport.of(failure.problem(), context.remedies()));
+            context.terminal().note(ProblemReport.of(OwnNames.shorten(failure.problem(), context.application), context.remedies()));
             context.show(failure.problem(), List::of);
         }
+        context.terminal().note(failure.lines());
         return failure.exitCode().number();
     }
 }

@@ -4,20 +4,24 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
-import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Response;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Write properties to a file, without the values of secrets.")
+@Command(header = { "raft-config export orders.properties --app orders", "raft-config export --app orders --format yaml" }, description = "Write properties to a file, without the values of secrets.")
 final class ExportCommand implements Runnable {
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The file to create or replace. Default: standard output.")
+    /** A file without properties, in any format. That of flagd names its schema. */
+    private static final Pattern EMPTY = Pattern.compile("[\\s{}]*+(\"?\\$schema\"?\\s*:\\s*\\S+\\s*)?(\"?flags\"?\\s*:[\\s{}]*)?");
+
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The file to create or replace. Default: -, which is standard output.")
     @Nullable
     Path file;
 
@@ -40,19 +44,36 @@ final class ExportCommand implements Runnable {
 
     @Override
     public void run() {
-        String type = file != null ? Request.mediaType(file) : context.printsJson ? "application/json" : "text/plain";
+        FileArgument target = file == null ? FileArgument.STANDARD : new FileArgument(file);
+        if (target.isEnv() && format == null) {
+            throw CommandFailure.usage("The store can't export a .env file. Name a .properties, .yaml or .json file.");
+        }
+        String type = target.isStandard() && context.printsJson ? "application/json" : target.mediaType();
         Response export = context.store().send(read.addTo(context.request("GET", "export")).with("prefix", prefix)
                 .with("format", format).header("Accept", type + ", */*;q=0.5"));
-        if (file == null) {
-            context.terminal().printDocument(new String(export.body(), StandardCharsets.UTF_8));
+        String text = new String(export.body(), StandardCharsets.UTF_8);
+        if (EMPTY.matcher(text).matches()) {
+            KnownApplications.require(context, context.store());
+            requireNothingToLose(target);
+        }
+        if (target.isStandard()) {
+            context.terminal().printDocument(text);
             context.requirePrinted();
             return;
         }
         try {
-            Files.write(file, export.body());
+            Files.write(target.path(), export.body());
         } catch (IOException e) {
-            throw CommandFailure.ofFile("write", file, e);
+            throw CommandFailure.ofFile("write", target.path(), e);
         }
-        context.showSaved(export, file);
+        context.showSaved(export, target.path());
+    }
+
+    private void requireNothingToLose(FileArgument target) {
+        if (!target.isStandard() && Files.isRegularFile(target.path())
+                && !EMPTY.matcher(new String(target.read(context), StandardCharsets.UTF_8)).matches()) {
+            throw new CommandFailure(ExitCode.NOT_FOUND, "There are no properties to export, so " + target.path()
+                    + " was not replaced. Check --store, --app and --prefix, or remove the file.");
+        }
     }
 }

@@ -6,32 +6,23 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quarkiverse.raftconfig.cli.client.Json;
-import io.quarkiverse.raftconfig.cli.client.Response;
-import io.quarkiverse.raftconfig.cli.client.StoreClient;
 
 /**
  * The properties of one store, for a comparison with another one. A store exports no values of secrets, and no temporary
  * values.
  *
- * @param response the file, in JSON
+ * @param file the values by name
  */
-record ExportedProperties(CommandContext context, Response response) {
-
-    static ExportedProperties of(CommandContext context, StoreClient store, @Nullable String prefix) {
-        return new ExportedProperties(context,
-                store.send(context.request("GET", "export").with("prefix", prefix).with("format", "json")));
-    }
+record ExportedProperties(CommandContext context, Json file, String revision) {
 
     Set<String> names() {
-        return Set.copyOf(response.json().fieldNames());
+        return Set.copyOf(file.fieldNames());
     }
 
     /** False for a secret, and for a name that the store lacks. */
     boolean hasValue(String name) {
-        return response.json().has(name);
+        return file.has(name);
     }
 
     /** The changes that would make {@code target} equal to this. A secret differs only if one of the stores lacks its name. */
@@ -42,8 +33,8 @@ record ExportedProperties(CommandContext context, Response response) {
         all.addAll(there);
         List<Json> changes = new ArrayList<>();
         for (String name : all) {
-            Json value = response.json().at(name);
-            Json old = target.response.json().at(name);
+            Json value = file.at(name);
+            Json old = target.file.at(name);
             boolean isSecret = (here.contains(name) && value.isMissing()) || (there.contains(name) && old.isMissing());
             String type = !there.contains(name) ? "NEW" : !here.contains(name) ? "REMOVE" : "UPDATE";
             if (!type.equals("UPDATE") || (!isSecret && !value.text().equals(old.text()))) {

@@ -5,15 +5,19 @@ import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Print the value of a property.", footer = "%nControl characters are escaped, except line feeds and tabs. --json has the exact value.")
+@Command(header = { "raft-config get greeting --app orders", "raft-config get max-items --app orders --effective" }, description = "Print the value of a property.", footer = "%nA value of one line gets a line break. A file or a pipe gets any other value exactly as it is.%nA terminal gets control characters as escapes.")
 final class GetCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the property.")
     String name = "";
 
     @Mixin
     ReadOptions read = new ReadOptions();
+
+    @Option(names = "--effective", description = "With --app: the value that the running application gets, also if it is shared or from a file.")
+    boolean isEffective;
 
     private final CommandContext context;
 
@@ -23,26 +27,41 @@ final class GetCommand implements Runnable {
 
     @Override
     public void run() {
-        Json property = property();
+        Json property = isEffective ? effective() : stored();
+        String value = property.text("value");
         if (context.printsJson) {
             context.terminal().printJson(property.toString());
         } else if (property.has("masked")) {
-            throw new CommandFailure(ExitCode.REJECTED,
-                    property.text("name") + " is a secret. The store never shows its value.");
+            throw new CommandFailure(ExitCode.REJECTED, property.text("name") + (property.has("source")
+                    ? " is hidden, because it is a secret or comes from the environment."
+                    : " is a secret. The store never shows its value."));
         } else {
-            context.terminal().printDocument(property.text("value") + "\n");
+            // The reverse of set --stdin, so that a value survives the way through a file.
+            context.terminal().printDocument(value.contains("\n") || value.contains("\r") ? value : value + "\n");
         }
         context.requirePrinted();
     }
 
-    private Json property() {
+    private Json effective() {
+        Json property = new EffectiveValues(context, read).read(name).list("properties").stream()
+                .filter(it -> it.text("name").equals(name)).findFirst()
+                .orElseThrow(() -> new CommandFailure(ExitCode.NOT_FOUND, "Nothing is stored for " + name + ", and "
+                        + context.application + " reports no value for it. It reports only the properties that it declares."));
+        if (!context.printsJson) {
+            context.terminal().note("From " + EffectiveValues.origin(property) + ":");
+        }
+        return property;
+    }
+
+    private Json stored() {
         try {
             return context.store().send(read.addTo(context.request("GET", "properties", name))).json();
         } catch (CommandFailure failure) {
-            if (failure.is("not-found") && context.application == null && !name.startsWith("%")) {
-                context.terminal().note("Without --app, this looks only for the shared property.");
+            if (!failure.is("not-found") || name.startsWith("%")) {
+                throw failure;
             }
-            throw failure;
+            throw failure.withHint(context.application == null ? "Without --app, this looks only for the shared property."
+                    : "To see the value that " + context.application + " uses, such as a shared one, add --effective.");
         }
     }
 }

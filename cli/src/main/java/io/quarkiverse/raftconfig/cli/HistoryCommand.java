@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Show who has changed what, the newest revision first.")
+@Command(header = { "raft-config history --app orders", "raft-config history greeting --app orders" }, description = "Show who has changed what, the newest revision first.")
 final class HistoryCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Only this property.")
     @Nullable
@@ -41,8 +41,11 @@ final class HistoryCommand implements Runnable {
         }
         Request request = name == null ? context.request("GET", "revisions").with("prefix", prefix)
                 : context.request("GET", "properties", name, "history");
-        Json history = context.readPages(request, "revisions", limit);
-        context.show(history, () -> {
+        Json stored = context.readPages(request, "revisions", limit);
+        if (stored.list("revisions").isEmpty()) {
+            KnownApplications.warnIfUnknown(context);
+        }
+        context.showOwn(stored, history -> {
             Table table = new Table("REVISION", "AT", "BY", "CHANGE", "COMMENT");
             for (Json revision : history.list("revisions")) {
                 List<String> changes = changes(revision, history);
@@ -59,9 +62,9 @@ final class HistoryCommand implements Runnable {
     private List<String> changes(Json revision, Json history) {
         List<Json> changes = name == null ? revision.list("changes") : List.of(revision.with("name", history.at("name")));
         List<String> lines = new ArrayList<>(changes.stream().map(it -> switch (it.text("type")) {
-            case "REMOVE" -> "- " + it.text("name");
-            case "NEW" -> "+ " + it.text("name") + "=" + ValueFormat.cell(it);
-            default -> "~ " + it.text("name") + "=" + ValueFormat.cell(it);
+            case "REMOVE" -> "- " + it.text("name") + ": " + ValueFormat.oldCell(it);
+            case "NEW" -> "+ " + it.text("name") + ": " + ValueFormat.cell(it);
+            default -> "~ " + it.text("name") + ": " + ValueFormat.oldCell(it) + " -> " + ValueFormat.cell(it);
         }).toList());
         revision.list("plans")
                 .forEach(it -> lines.add("plan for " + it.text("name") + ": " + it.text("event").toLowerCase(Locale.ROOT)));

@@ -1,17 +1,25 @@
 package io.quarkiverse.raftconfig.cli;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.report.OwnNames;
+import io.quarkiverse.raftconfig.cli.report.PlanReport;
 import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import io.quarkiverse.raftconfig.cli.terminal.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "List properties.")
+@Command(header = { "raft-config list --app orders", "raft-config list --app orders --effective" }, description = "List properties.")
 final class ListCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Only names that begin with this.")
     @Nullable
@@ -19,6 +27,9 @@ final class ListCommand implements Runnable {
 
     @Mixin
     ReadOptions read = new ReadOptions();
+
+    @Option(names = "--effective", description = "With --app: the values that the running application gets, and where each comes from.")
+    boolean isEffective;
 
     private final CommandContext context;
 
@@ -28,15 +39,50 @@ final class ListCommand implements Runnable {
 
     @Override
     public void run() {
+        if (isEffective) {
+            Json values = new EffectiveValues(context, read).read(Objects.requireNonNullElse(prefix, ""));
+            context.show(values, () -> tableOfEffective(values));
+            return;
+        }
         Json all = context.readPages(read.addTo(context.request("GET", "properties").with("prefix", prefix)), "properties",
                 Integer.MAX_VALUE);
-        context.show(all, () -> table(all));
+        context.showOwn(all, shown -> table(shown.list("properties"), plans()));
+        if (all.list("properties").isEmpty()) {
+            KnownApplications.warnIfUnknown(context);
+        }
     }
 
-    static List<String> table(Json page) {
-        Table table = new Table("NAME", "VALUE", "REVISION", "BY", "AT");
-        page.list("properties").forEach(it -> table.add(it.text("name"), ValueFormat.cell(it), it.text("revision"),
-                it.text("modifiedBy"), ValueFormat.time(it.text("modifiedAt"))));
+    /** A property that begins later is not among the properties yet. */
+    private List<Json> plans() {
+        return read.revision != null ? List.of()
+                : OwnNames.shorten(context.store().send(read.addTo(context.request("GET", "plans")).with("prefix", prefix)).json(),
+                        context.application).list("plans");
+    }
+
+    static List<String> table(List<Json> properties, List<Json> plans) {
+        Map<String, String> planByName = new HashMap<>();
+        plans.forEach(it -> planByName.put(it.text("name"), PlanReport.cell(it)));
+        SortedMap<String, Json> byName = new TreeMap<>();
+        planByName.keySet().forEach(name -> byName.put(name, Json.EMPTY));
+        properties.forEach(it -> byName.put(it.text("name"), it));
+
+        Table table = new Table("NAME", "VALUE", "REVISION", "BY", "AT", plans.isEmpty() ? "" : "PLAN");
+        byName.forEach((name, it) -> table.add(name, ValueFormat.cell(it), it.text("revision"), it.text("modifiedBy"),
+                ValueFormat.time(it.text("modifiedAt")), planByName.getOrDefault(name, "")));
+        return table.lines();
+    }
+
+    private List<String> tableOfEffective(Json values) {
+        Table table = new Table("NAME", "VALUE", "FROM");
+        for (Json property : values.list("properties")) {
+            // There can be hundreds of these.
+            boolean isDefaultOfQuarkus = property.text("origin").equals("default") && property.text("name").startsWith("quarkus.");
+            if (prefix != null || !isDefaultOfQuarkus) {
+                table.add(property.text("name"),
+                        property.has("masked") && property.has("source") ? "(hidden)" : ValueFormat.cell(property),
+                        EffectiveValues.origin(property));
+            }
+        }
         return table.lines();
     }
 }

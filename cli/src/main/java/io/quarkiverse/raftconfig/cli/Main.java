@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.cli;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -10,7 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cli.client.ExitCode;
+import io.quarkiverse.raftconfig.cli.terminal.StreamKind;
 import io.quarkiverse.raftconfig.cli.terminal.SystemKeyboard;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 import picocli.CommandLine;
@@ -23,13 +25,16 @@ public final class Main {
     public static void main(String[] arguments) {
         // Picocli would load these classes for converters that no option needs.
         System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
-        System.exit(run(new Terminal(System.in, writer(FileDescriptor.out), writer(FileDescriptor.err), new SystemKeyboard()),
-                System.getenv(), arguments));
+        Terminal terminal = new Terminal(System.in, 
+                new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8),
+                writer(new FileOutputStream(FileDescriptor.err)), new SystemKeyboard(), () -> StreamKind.of(0),
+                () -> StreamKind.of(1));
+        System.exit(run(terminal, System.getenv(), arguments));
     }
 
-    /** Unlike {@code System.out}, it writes UTF-8 in every locale, and reports errors. */
-    private static PrintWriter writer(FileDescriptor stream) {
-        return new PrintWriter(new FileOutputStream(stream), true, StandardCharsets.UTF_8);
+    /** It writes UTF-8 in every locale. */
+    private static PrintWriter writer(OutputStream stream) {
+        return new PrintWriter(stream, true, StandardCharsets.UTF_8);
     }
 
     /** Returns the exit code. */
@@ -46,16 +51,11 @@ public final class Main {
         }
         CommandLine line = new CommandLine(context);
         commands.forEach((name, command) -> line.addSubcommand(name, command.apply(context)));
-        Map<String, String> exitCodes = new LinkedHashMap<>();
-        for (ExitCode code : ExitCode.values()) {
-            exitCodes.put(String.valueOf(code.number()), code.meaning());
-        }
-        line.getCommandSpec().usageMessage().exitCodeListHeading("%nExit codes:%n").exitCodeList(exitCodes);
         ErrorHandler errors = new ErrorHandler(context);
         // Otherwise the value -hello would be the option -h, and the command would succeed without a write.
         line.setPosixClusteredShortOptionsAllowed(false);
         // A value may begin with @, so that is not the name of a file with arguments.
-        return line.setExpandAtFiles(false).setOut(terminal.out()).setErr(terminal.err()).setUsageHelpWidth(100)
+        return line.setExpandAtFiles(false).setOut(writer(terminal.out())).setErr(terminal.err())
                 .setExecutionStrategy(errors).setParameterExceptionHandler(errors).setExecutionExceptionHandler(errors)
                 .execute(arguments);
     }
@@ -68,6 +68,9 @@ public final class Main {
         commands.put("list", ListCommand::new);
         commands.put("history", HistoryCommand::new);
         commands.put("rollback", RollbackCommand::new);
+        commands.put("undo", UndoCommand::new);
+        commands.put("plans", PlansCommand::new);
+        commands.put("cancel", CancelCommand::new);
         commands.put("watch", WatchCommand::new);
         commands.put("apply", ApplyCommand::new);
         commands.put("export", ExportCommand::new);
@@ -80,6 +83,8 @@ public final class Main {
         commands.put("status", StatusCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);
+        commands.put("login", LoginCommand::new);
+        commands.put("logout", LogoutCommand::new);
         commands.put("completion", context -> new CompletionCommand());
         return commands;
     }

@@ -5,14 +5,13 @@ import java.util.List;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Request;
-import io.quarkiverse.raftconfig.cli.client.Response;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Copy properties from one store to another. Shows the changes, and asks.", footer = """
+@Command(header = { "raft-config promote staging production --app orders", "raft-config promote staging production --app orders --prefix shop. --dry-run" }, description = "Copy properties from one store to another. Shows the changes, and asks.", footer = """
 
         Secrets, log levels and temporary values are not copied. Secrets that TO lacks are listed.
         The source is "promotion", so a value that was set in TO in any other way is drift.""")
@@ -40,22 +39,24 @@ final class PromoteCommand implements Runnable {
 
     @Override
     public void run() {
-        StoreClient source = context.store(from);
-        StoreClient target = context.store(to);
-        ExportedProperties export = ExportedProperties.of(context, source, guards.prefix);
+        StorePair stores = StorePair.of(context, from, to, guards.prefix);
+        StoreClient source = stores.source();
+        StoreClient target = stores.target();
+        ExportedProperties export = stores.export(source);
         if (export.names().stream().noneMatch(export::hasValue)) {
+            KnownApplications.require(context, source, target);
             throw new CommandFailure(ExitCode.NOT_FOUND,
                     "The store " + source.name() + " has no properties to promote, except any secrets. "
                             + "Check the order of the stores, --app and --prefix.");
         }
-        ExportedProperties present = ExportedProperties.of(context, target, guards.prefix);
+        ExportedProperties present = stores.export(target);
         if (guards.mode.equals("replace")) {
             requireSameSecrets(export, present);
         }
         // The target can't know that a name is secret if the source has only marked it.
         List<String> missingSecrets = export.differencesFrom(present).stream()
                 .filter(it -> it.has("masked") && it.text("type").equals("NEW")).map(it -> it.text("name")).toList();
-        new ConfirmedWrite(context, target, guards.prefix, asDryRun -> request(source, export.response(), asDryRun),
+        new ConfirmedWrite(context, target, guards.prefix, asDryRun -> request(stores, export, asDryRun),
                 response -> missingSecrets.isEmpty() ? response : response.with("missingSecrets", missingSecrets))
                 .run(change.write.isDryRun, isConfirmed);
     }
@@ -72,9 +73,10 @@ final class PromoteCommand implements Runnable {
         }
     }
 
-    private Request request(StoreClient source, Response export, boolean asDryRun) {
-        Request request = context.request("POST", "import").body("application/json", export.body()).with("logLevels", "keep")
-                .with("commit", source.name() + "#" + export.revision());
+    private Request request(StorePair stores, ExportedProperties export, boolean asDryRun) {
+        Request request = context.request("POST", "import").body(export.file()).with("logLevels", "keep")
+                .with("replaceProfiles", stores.profiles() == null ? null : String.join(",", stores.profiles()))
+                .with("commit", stores.source().name() + "#" + export.revision());
         return change.addTo(guards.addTo(request, "promotion"), asDryRun, context.terminal());
     }
 }

@@ -1,12 +1,9 @@
 package io.quarkiverse.raftconfig.cli;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.report.ValueFormat;
@@ -14,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Restore a backup into a store to which nothing was written. For administrators.", footer = """
+@Command(header = { "raft-config restore config.backup --dry-run", "raft-config restore config.backup --store new" }, description = "Restore a backup into a store to which nothing was written. For administrators.", footer = """
 
         If the store rejects the backup, because
           - the file is invalid: use an intact one, or the later version that wrote it;
@@ -26,7 +23,7 @@ import picocli.CommandLine.Parameters;
           - the store is full: raise limits.properties or limits.state-size on all nodes.
         After an unknown outcome, the revision of the store is 0 unless the backup was restored.""")
 final class RestoreCommand implements Runnable {
-    @Parameters(paramLabel = "FILE", description = "The backup.")
+    @Parameters(paramLabel = "FILE", description = "The backup. - is standard input.")
     Path file = Path.of("");
 
     @Option(names = "--dry-run", description = "Only check the file.")
@@ -41,14 +38,9 @@ final class RestoreCommand implements Runnable {
     @Override
     public void run() {
         context.requireWholeStore();
-        byte[] backup;
-        try {
-            backup = Files.readAllBytes(file);
-        } catch (IOException e) {
-            throw CommandFailure.ofFile("read", file, e);
-        }
+        byte[] backup = new FileArgument(file).read(context);
         // This logs in. Without a login, the store would close the connection during a large upload.
-        context.store().send(Request.get("status").withoutTimeout());
+        context.store().status();
         Json restored = context.store().send(new Request("POST", "restore").dryRun(isDryRun)
                 .body("application/octet-stream", backup).checkedBy("raft-config status")).json();
         context.show(restored, () -> report(restored));
@@ -58,10 +50,18 @@ final class RestoreCommand implements Runnable {
         List<String> lines = new ArrayList<>();
         lines.add((isDryRun ? "Dry run: the store can restore" : "Restored") + " revision " + restored.text("revision") + " of "
                 + ValueFormat.time(restored.text("takenAt")) + ". Properties: " + restored.text("properties") + ".");
-        if (restored.has("tokens")) {
-            lines.addAll(List.of("", "Tokens in the backup. Withdraw again those that you have withdrawn since:"));
-            restored.list("tokens").forEach(it -> lines.add("! " + it.text("id") + " of " + it.text("application")));
-        }
+        addTokens(lines, restored, true, "No service will start with these tokens, because this store has another peer secret.",
+                "Give it the quarkus.raft-config.peer.secret of the old store, or create new tokens:");
+        addTokens(lines, restored, false, "Tokens in the backup. Withdraw again those that you have withdrawn since:");
         return lines;
+    }
+
+    private static void addTokens(List<String> lines, Json restored, boolean areInvalid, String... heading) {
+        List<Json> tokens = restored.list("tokens").stream().filter(it -> it.isTrue("invalid") == areInvalid).toList();
+        if (!tokens.isEmpty()) {
+            lines.add("");
+            lines.addAll(List.of(heading));
+            tokens.forEach(it -> lines.add("! " + it.text("id") + " of " + it.text("application")));
+        }
     }
 }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Restore the values of an older revision, as a new one.")
+@Command(header = { "raft-config rollback 41 --app orders", "raft-config rollback 41 --prefix shop. -m 'Wrong prices'" }, description = "Restore the values of an older revision, as a new one.")
 final class RollbackCommand implements Runnable {
     @Parameters(paramLabel = "REVISION", description = "The revision to restore, from the history.")
     long revision;
@@ -34,8 +34,11 @@ final class RollbackCommand implements Runnable {
 
     @Override
     public void run() {
-        new ConfirmedWrite(context, context.store(), prefix, this::request, UnaryOperator.identity())
+        Json response = new ConfirmedWrite(context, context.store(), prefix, this::request, UnaryOperator.identity())
                 .run(write.isDryRun, isConfirmed);
+        if (response.list("changes").isEmpty() && !response.has("proposal")) {
+            KnownApplications.warnIfUnknown(context);
+        }
     }
 
     private Request request(boolean asDryRun) {

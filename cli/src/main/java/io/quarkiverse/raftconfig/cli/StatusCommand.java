@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.cli.client.Response;
 import io.quarkiverse.raftconfig.cli.report.StatusReport;
 import picocli.CommandLine.Command;
 
-@Command(description = "Show the members of the store, and the running applications.", footer = "%nThe exit code is 3 if the store has no leader.")
+@Command(header = { "raft-config status", "raft-config status --store production --app orders" }, description = "Show the members of the store, and the running applications.", footer = "%nThe exit code is 3 if the store has no leader.")
 final class StatusCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -22,9 +22,9 @@ final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Json node = context.store().send(Request.get("status").withoutTimeout()).json();
+        Json node = context.store().status();
         Json status = Json.EMPTY.with("node", node).with("members", members(node)).with("running", running(node));
-        context.show(status, () -> StatusReport.of(context.store().name(), context.storeName, status));
+        context.show(status, () -> StatusReport.of(context.store().title(), context.storeName, status));
         return (node.has("leader") || StatusReport.isFollower(node) ? ExitCode.DONE : ExitCode.NOT_REACHABLE).number();
     }
 
@@ -50,9 +50,12 @@ final class StatusCommand implements Callable<Integer> {
         }
         Json all = context.store().send(Request.get("applications").withoutTimeout()).json();
         Json selected = all.with("applications", selected(all.list("applications"), "name"));
-        // A store of an earlier version does not know whether starts fail.
-        return all.has("failedStarts") ? selected.with("failedStarts", selected(all.list("failedStarts"), "application"))
-                : selected;
+        // A store of an earlier version lacks these fields.
+        for (String field : List.of("failedStarts", "invalidTokens")) {
+            selected = all.has(field) ? selected.with(field, selected(all.list(field), "application")) : selected;
+        }
+        return context.application == null || !all.has("notRunning") ? selected
+                : selected.with("notRunning", all.texts("notRunning").stream().filter(context.application::equals).toList());
     }
 
     private List<Json> selected(List<Json> entries, String nameField) {

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Remove a property, so that its deployed value applies again.")
+@Command(header = { "raft-config unset greeting --app orders", "raft-config unset greeting --app orders --dry-run" }, description = "Remove a property, so that its deployed value applies again.")
 final class UnsetCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the property.")
     String name = "";
@@ -25,6 +25,6 @@ final class UnsetCommand implements Runnable {
     @Override
     public void run() {
         Request request = plan.addTo(context.request("DELETE", "properties", name));
-        context.showWrite(context.store().send(change.addTo(request, change.write.isDryRun, context.terminal())).json());
+        PropertyWrite.send(context, name, change.addTo(request, change.write.isDryRun, context.terminal()));
     }
 }

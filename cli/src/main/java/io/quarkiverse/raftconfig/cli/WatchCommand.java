@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(description = "Show the properties, and then each change, until Ctrl+C.", footer = "%nIf a node fails, the watch continues at the next address, and misses no change.%nWith --json, each line is an object with event and data.")
+@Command(header = { "raft-config watch --app orders", "raft-config watch shop. --from 41 --json" }, description = "Show the properties, and then each change, until Ctrl+C.", footer = "%nIf a node fails, the watch continues at the next address, and misses no change.%nWith --json, each line is an object with event and data.")
 final class WatchCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Only names that begin with this.")
     @Nullable
@@ -61,10 +61,10 @@ final class WatchCommand implements Runnable {
         switch (event.name()) {
             case "snapshot" -> {
                 clusterId = data.has("clusterId") ? data.text("clusterId") : null;
-                context.show(line, () -> ListCommand.table(data));
+                context.showOwn(line, shown -> ListCommand.table(shown.at("data").list("properties"), List.of()));
             }
-            case "change" -> context.show(line,
-                    () -> Stream.concat(Stream.of(""), ChangeLines.ofRevision("Revision", data).stream()).toList());
+            case "change" -> context.showOwn(line,
+                    shown -> Stream.concat(Stream.of(""), ChangeLines.ofRevision("Revision", shown.at("data")).stream()).toList());
             case "reset" -> {
                 from = null;
                 context.show(line, () -> List.of("", "The store lacks the next changes. These are its present properties:"));

@@ -3,6 +3,9 @@ package io.quarkiverse.raftconfig.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
@@ -17,15 +20,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.terminal.Keyboard;
+import io.quarkiverse.raftconfig.cli.terminal.StreamKind;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 
 /** Runs the command in this JVM. */
 final class User implements Keyboard {
-    final Map<String, String> variables = new HashMap<>(Map.of("RAFT_CONFIG_STORES", "target/no-stores.properties"));
+    final Map<String, String> variables = new HashMap<>(Map.of("RAFT_CONFIG_STORES", "target/no-stores.properties", "XDG_STATE_HOME", "target/no-logins"));
     /** The answers to prompts. Without one, there is no terminal. */
     final Deque<String> typed = new ArrayDeque<>();
     final List<String> prompts = new ArrayList<>();
     String input = "";
+    /** In place of {@link #input}. */
+    byte @Nullable [] bytes;
+    StreamKind inputKind = StreamKind.PIPE;
+    StreamKind outputKind = StreamKind.PIPE;
     /** The reader of standard output ends when it has seen this text. */
     @Nullable
     String readsUntil;
@@ -47,17 +55,18 @@ final class User implements Keyboard {
     }
 
     Run run(String... arguments) {
-        StringWriter printed = new StringWriter();
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
         StringWriter err = new StringWriter();
-        PrintWriter pipe = new PrintWriter(printed) {
+        PrintStream pipe = new PrintStream(printed, true, StandardCharsets.UTF_8) {
             @Override
             public boolean checkError() {
-                return readsUntil != null && printed.toString().contains(readsUntil);
+                return readsUntil != null && printed.toString(StandardCharsets.UTF_8).contains(readsUntil);
             }
         };
-        int exitCode = Main.run(new Terminal(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), pipe,
-                new PrintWriter(err), this), variables, arguments);
-        return new Run(exitCode, printed.toString(), err.toString());
+        InputStream in = new ByteArrayInputStream(bytes != null ? bytes : input.getBytes(StandardCharsets.UTF_8));
+        int exitCode = Main.run(new Terminal(in, pipe, new PrintWriter(err), this,
+                () -> typed.isEmpty() ? inputKind : StreamKind.TERMINAL, () -> outputKind), variables, arguments);
+        return new Run(exitCode, printed.toString(StandardCharsets.UTF_8), err.toString());
     }
 
     @Override
@@ -67,7 +76,7 @@ final class User implements Keyboard {
     }
 
     @Override
-    public boolean isStandardInput() {
-        return !typed.isEmpty();
+    public Optional<String> askForPaste(String prompt) {
+        return ask(prompt, true);
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Ends a command, with a message for the user and an exit code. */
 public final class CommandFailure extends RuntimeException {
@@ -20,7 +21,7 @@ public final class CommandFailure extends RuntimeException {
         this(exitCode, List.of(lines), Json.MISSING);
     }
 
-    /** @param problem the response of the store, which is shown after the lines */
+    /** @param problem the response of the store, which is shown before the lines */
     CommandFailure(ExitCode exitCode, List<String> lines, Json problem) {
         super(String.join(" ", lines), null, false, false);
         this.exitCode = exitCode;
@@ -67,6 +68,11 @@ public final class CommandFailure extends RuntimeException {
     /** {@link Json#MISSING} unless the store has answered with a problem. */
     public Json problem() {
         return problem;
+    }
+
+    /** The same failure, with a way out that is shown after the response of the store. */
+    public CommandFailure withHint(String hint) {
+        return new CommandFailure(exitCode, Stream.concat(lines.stream(), Stream.of(hint)).toList(), problem);
     }
 
     /** @param type of a problem, such as {@code not-found} */

@@ -5,29 +5,21 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Objects;
 
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.SSLSocketFactory;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends one request to one address, once. It uses {@link HttpURLConnection}, because {@code HttpClient} starts slowly, and has
  * no timeout for a stream that falls silent.
- *
- * @param timeout how long the store may work on a request
- * @param tls null to trust the certificates that Java trusts
  */
-record HttpTransport(Duration timeout, @Nullable SSLSocketFactory tls) {
-    private static final int CONNECT_MILLIS_MAX = 5_000;
+record HttpTransport(Connections connections) {
     /** The store answers by itself after the timeout. Trials send an event at least every 5 seconds. */
     private static final int GRACE_MILLIS = 6_000;
     /** A watch has an event at least every 15 seconds. */
@@ -45,11 +37,10 @@ record HttpTransport(Duration timeout, @Nullable SSLSocketFactory tls) {
      * @throws IOException if the response is lost, unless it is {@link NotDelivered}
      */
     Response send(String address, Request request, @Nullable String authorization) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) URI.create(address + request.target(timeout)).toURL()
-                .openConnection();
+        HttpURLConnection connection = connections.open(URI.create(address + request.target(connections.timeout())));
+        prepare(connection, request, authorization);
+        deliver(connection, request);
         try {
-            prepare(connection, request, authorization);
-            deliver(connection, request);
             return receive(connection, request);
         } finally {
             connection.disconnect();
@@ -57,18 +48,9 @@ record HttpTransport(Duration timeout, @Nullable SSLSocketFactory tls) {
     }
 
     private void prepare(HttpURLConnection connection, Request request, @Nullable String authorization) throws IOException {
-        if (tls != null && connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(tls);
-        }
-        int millis = (int) timeout.toMillis();
         boolean isWatch = request.isRead() && request.headers().getOrDefault("Accept", "").contains("event-stream");
-        connection.setConnectTimeout(Math.min(millis, CONNECT_MILLIS_MAX));
-        connection.setReadTimeout(millis + (isWatch ? WATCH_MILLIS : GRACE_MILLIS));
-        // A redirect could take the credentials to another server.
-        connection.setInstanceFollowRedirects(false);
+        connection.setReadTimeout((int) connections.timeout().toMillis() + (isWatch ? WATCH_MILLIS : GRACE_MILLIS));
         connection.setRequestMethod(request.method());
-        // A kept connection may be closed while the user thinks. The outcome of the next write would then be unknown.
-        connection.setRequestProperty("Connection", "close");
         if (!request.isRead()) {
             // Without a fixed length, Java would repeat a failed write by itself.
             connection.setDoOutput(true);
@@ -81,7 +63,7 @@ record HttpTransport(Duration timeout, @Nullable SSLSocketFactory tls) {
         }
     }
 
-    private static void deliver(HttpURLConnection connection, Request request) throws NotDelivered {
+    private void deliver(HttpURLConnection connection, Request request) throws IOException {
         try {
             connection.connect();
         } catch (UnknownHostException e) {
@@ -92,8 +74,10 @@ record HttpTransport(Duration timeout, @Nullable SSLSocketFactory tls) {
             throw new NotDelivered(String.valueOf(e.getMessage()));
         }
         if (!request.isRead()) {
-            try (OutputStream out = connection.getOutputStream()) {
-                out.write(request.body());
+            try {
+                new Upload(request.body()).send(connection.getOutputStream(), connections.timeout());
+            } catch (Upload.Stalled stalled) {
+                throw stalled.mayArrive() ? stalled : new NotDelivered(String.valueOf(stalled.getMessage()));
             } catch (IOException e) {
                 throw new NotDelivered("it closed the connection during the request. A large file may exceed "
                         + "quarkus.http.limits.max-body-size, or the limit of a proxy");
@@ -105,7 +89,9 @@ record HttpTransport(Duration timeout, @Nullable SSLSocketFactory tls) {
         int status = connection.getResponseCode();
         if (status < 0) {
             throw new IOException("the response is not HTTP");
-        } else if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+        } else if (status == HttpURLConnection.HTTP_PROXY_AUTH) {
+            throw new NotDelivered("the proxy needs a login. Put the right user and password into its URL");
+        } else if (status == HttpURLConnection.HTTP_UNAUTHORIZED && !request.isRead()) {
             // After a write, Java has dropped the body of this response.
             return new Response(status, "", new byte[0], Json.MISSING);
         }
@@ -124,10 +110,19 @@ record HttpTransport(Duration timeout, @Nullable SSLSocketFactory tls) {
         }
         Response response = Response.of(status, Objects.requireNonNullElse(connection.getHeaderField("ETag"), ""), type,
                 stream == null ? new byte[0] : read(stream, connection.getContentLength()));
-        if (status == HttpURLConnection.HTTP_NOT_FOUND && !response.isProblem()) {
+        if (request.hasEncodedName() && isOfOtherPath(response)) {
+            throw new NotDelivered("a proxy has changed or rejected the name of the property in the URL. It must pass the path "
+                    + "on without decoding it. For nginx, proxy_pass needs $request_uri or no path at all");
+        } else if (status == HttpURLConnection.HTTP_NOT_FOUND && !response.isProblem()) {
             throw new NotDelivered("there is no HTTP API at this path. Check the URL, and quarkus.raft-config.rest.enabled");
         }
         return response;
+    }
+
+    /** A server rejects a path with brackets before the API sees it, and a slash in a name makes another path. */
+    private static boolean isOfOtherPath(Response response) {
+        return response.isProblem() ? response.json().text("code").equals("no-such-path") || response.is("method-not-allowed")
+                : response.status() == HttpURLConnection.HTTP_BAD_REQUEST || response.status() == HttpURLConnection.HTTP_NOT_FOUND;
     }
 
     /** @param length negative if unknown. Java does not report a body that is shorter */

@@ -8,6 +8,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +42,15 @@ public final class Json {
                 throw new JsonParseException(parser, "not a JSON object");
             }
             return new Json(read(parser));
+        }
+    }
+
+    /** For text with tokens, which the message of a parser would quote. */
+    static Json parseOrMissing(byte[] bytes) {
+        try {
+            return parse(bytes);
+        } catch (IOException e) {
+            return MISSING;
         }
     }
 
@@ -87,6 +99,31 @@ public final class Json {
         return content instanceof Json json ? json.value : content;
     }
 
+    /** This object with only some of its fields. */
+    public Json only(Predicate<String> isKept) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fieldNames().stream().filter(isKept).forEach(name -> fields.put(name, at(name).value));
+        return new Json(fields);
+    }
+
+    /** This value with other texts in the fields of these names, at any depth. That includes the texts in their lists. */
+    public Json replacing(Set<String> fields, UnaryOperator<String> replacement) {
+        return new Json(replaced(value, false, fields, replacement));
+    }
+
+    private static @Nullable Object replaced(@Nullable Object content, boolean isChosen, Set<String> fields,
+            UnaryOperator<String> replacement) {
+        if (content instanceof Map<?, ?> members) {
+            Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
+            members.forEach((name, member) -> copy.put(name,
+                    replaced(member, fields.contains(name.toString()), fields, replacement)));
+            return copy;
+        } else if (content instanceof List<?> elements) {
+            return elements.stream().map(it -> replaced(it, isChosen, fields, replacement)).toList();
+        }
+        return isChosen && content instanceof String text ? replacement.apply(text) : content;
+    }
+
     public boolean isMissing() {
         return value == null;
     }
@@ -102,6 +139,11 @@ public final class Json {
 
     public boolean isTrue(String field) {
         return text(field).equals("true");
+    }
+
+    /** A whole number; {@code otherwise} if the field is missing or has something else. */
+    public long number(String field, long otherwise) {
+        return text(field).matches("\\d{1,18}") ? Long.parseLong(text(field)) : otherwise;
     }
 
     public String text() {

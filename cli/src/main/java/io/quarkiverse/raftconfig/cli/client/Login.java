@@ -1,65 +1,106 @@
 package io.quarkiverse.raftconfig.cli.client;
 
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 
-/** The credentials for one store. They come from variables, or from a prompt when the store asks for them. */
+/**
+ * The credentials for one store. They come from variables, else from {@code raft-config login}, else from a prompt when the
+ * store asks for them.
+ */
 final class Login {
     private final StoreSettings settings;
+    private final Duration timeout;
     private final Terminal terminal;
     private @Nullable String authorization;
+    /** Whose password {@link #authorization} has. */
+    private @Nullable String user;
+    private @Nullable SavedLogin saved;
 
-    Login(StoreSettings settings, Terminal terminal) {
+    Login(StoreSettings settings, Duration timeout, Terminal terminal) {
         this.settings = settings;
+        this.timeout = timeout;
         this.terminal = terminal;
         // A password for this store wins against a token for all stores.
         Optional<String> token = settings.own("password").isPresent() ? settings.own("access-token")
                 : settings.get("access-token");
+        Optional<String> password = settings.get("password");
         if (token.isPresent()) {
             authorization = bearer(token.get().strip());
-        } else {
-            authorization = settings.get("password").map(password -> basic(settings.get("user").orElseThrow(
+        } else if (password.isPresent()) {
+            usePassword(settings.user().orElseThrow(
                     () -> CommandFailure.usage("There is a password, but no user. Set " + settings.variableName("user") + ".")),
-                    password)).orElse(null);
+                    password.get());
+        } else {
+            saved = SavedLogin.find(settings);
         }
     }
 
     /** The value of the header; null without credentials. */
     @Nullable
-    String authorization() {
-        return authorization;
+    String authorization() throws HttpTransport.NotDelivered {
+        if (saved == null) {
+            return authorization;
+        } else if (saved.hasExpired()) {
+            // If the session has ended, the store rejects the old token.
+            saved.refresh(IdentityProvider.of(settings, timeout));
+        }
+        return bearer(saved.accessToken());
     }
 
-    /** Asks the user, unless there are credentials. Returns whether the user has entered some. */
-    boolean ask() {
-        if (authorization != null) {
+    /**
+     * Called when the store has rejected a request for its credentials. Returns whether there are new ones.
+     *
+     * @param offersLogin whether the store offers {@code raft-config login}
+     */
+    boolean renew(BooleanSupplier offersLogin) throws HttpTransport.NotDelivered {
+        if (saved != null) {
+            return !saved.hasExpired() && saved.refresh(IdentityProvider.of(settings, timeout));
+        } else if (authorization != null || (settings.user().isEmpty() && offersLogin.getAsBoolean())) {
             return false;
         }
-        authorization = settings.get("user").or(() -> terminal.keyboard().ask("User for " + settings.name() + ": ", false))
-                .flatMap(user -> terminal.keyboard().ask("Password of " + user + " for " + settings.name() + ": ", true)
-                        .map(password -> basic(user, password)))
-                .orElse(null);
+        settings.user().or(() -> terminal.keyboard().ask("User for " + settings.name() + ": ", false))
+                .ifPresent(name -> terminal.keyboard().ask("Password of " + name + " for " + settings.name() + ": ", true)
+                        .ifPresent(password -> usePassword(name, password)));
         return authorization != null;
     }
 
-    CommandFailure rejected() {
-        return new CommandFailure(ExitCode.REJECTED,
-                "The store " + settings.name() + (authorization == null ? " needs a login." : " has rejected the credentials."),
-                "Set " + settings.variableName("user") + " and " + settings.variableName("password") + ", or "
-                        + settings.variableName("access-token") + ".");
+    /** Java drops the body of this response after a write, so the problem is made here. */
+    CommandFailure rejected(BooleanSupplier offersLogin) {
+        String store = "The store " + settings.name();
+        String logIn = "Run: raft-config login" + settings.option();
+        String variables = settings.variableName("user") + " and " + settings.variableName("password") + ", or "
+                + settings.variableName("access-token") + ".";
+        String message = store + " needs a login";
+        String wayOut = "Set " + variables;
+        if (saved != null) {
+            message = "Your login at " + settings.name() + " has ended";
+            wayOut = logIn;
+        } else if (authorization != null) {
+            message = store + " has rejected the credentials: " + (user == null ? "an access token" : "the password of " + user);
+        } else if (offersLogin.getAsBoolean()) {
+            wayOut = logIn;
+        }
+        return new CommandFailure(ExitCode.REJECTED, List.of(wayOut),
+                Json.EMPTY.with("type", Response.PROBLEM + "unauthorized").with("title", "Authentication is required")
+                        .with("status", HttpURLConnection.HTTP_UNAUTHORIZED).with("detail", message).with("user", user));
     }
 
-    private static String basic(String user, String password) {
-        CommandFailure.throwIfUndecoded("The user or the password", user + password);
-        return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+    private void usePassword(String name, String password) {
+        CommandFailure.throwIfUndecoded("The user or the password", name + password);
+        user = name;
+        authorization = "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String bearer(String token) {
+    static String bearer(String token) {
         // Java would reject such a header with a message that has its value.
         if (!token.chars().allMatch(it -> it > ' ' && it <= '~')) {
             throw CommandFailure

@@ -2,10 +2,8 @@ package io.quarkiverse.raftconfig.cli.client;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -23,6 +21,7 @@ public final class Request {
     private final Map<String, String> headers = new LinkedHashMap<>(Map.of("Accept", "application/json"));
     private byte[] body = {};
     private boolean hasTimeout = true;
+    private boolean usesLogin = true;
     private Predicate<ServerSentEvent> listener = event -> true;
     private String howToCheck = "raft-config history";
 
@@ -60,6 +59,16 @@ public final class Request {
     public Request withoutTimeout() {
         hasTimeout = false;
         return this;
+    }
+
+    /** Sends it without the credentials of the user, and does not ask for any. */
+    Request withoutLogin() {
+        usesLogin = false;
+        return this;
+    }
+
+    boolean usesLogin() {
+        return usesLogin;
     }
 
     public Request header(String name, String value) {
@@ -125,6 +134,11 @@ public final class Request {
         return !isRead() && !parameters.containsKey("dryRun");
     }
 
+    /** Whether a proxy would change the meaning of the path by decoding it. Proxies encode a percent sign again. */
+    boolean hasEncodedName() {
+        return path.replace("%25", "").contains("%");
+    }
+
     boolean hasKey() {
         return headers.containsKey(KEY);
     }
@@ -142,14 +156,5 @@ public final class Request {
 
     private static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
-    }
-
-    /** By the extension of the file. */
-    public static String mediaType(Path file) {
-        String name = file.toString().toLowerCase(Locale.ROOT);
-        if (name.endsWith(".yaml") || name.endsWith(".yml")) {
-            return "application/yaml";
-        }
-        return name.endsWith(".json") ? "application/json" : "text/plain";
     }
 }

@@ -22,22 +22,89 @@ public final class StoreClient {
     /** An application that has just started is often too slow for its first check. */
     private static final int UNCHECKED_REPEATS = 2;
 
+    private final StoreSettings settings;
     private final String name;
     private final List<String> addresses;
     private final Login login;
     private final HttpTransport transport;
     private int current;
+    private boolean hasWritten;
+    private Json status = Json.MISSING;
 
     /** @param timeout how long one address may work on a request, and how long a request is repeated */
     public StoreClient(StoreSettings settings, Duration timeout, Terminal terminal) {
+        this.settings = settings;
         this.name = settings.name();
         this.addresses = settings.addresses();
-        this.login = new Login(settings, terminal);
-        this.transport = new HttpTransport(timeout, settings.caFile().map(TrustedCertificates::trusting).orElse(null));
+        this.login = new Login(settings, timeout, terminal);
+        this.transport = new HttpTransport(new Connections(timeout,
+                settings.caFile().map(it -> TrustedCertificates.trusting(it, false)).orElse(null), settings.environment()));
     }
 
+    /** As the user has named it. */
     public String name() {
         return name;
+    }
+
+    /** The name that the store has given itself, for a question. The user's name for it may be wrong. */
+    public String title() {
+        String own = status().text("storeName");
+        return own.isEmpty() || own.equals(name) ? name : own + " (" + name + ")";
+    }
+
+    /** Of the node that has answered first. */
+    public Json status() {
+        if (status.isMissing()) {
+            status = send(Request.get("status").withoutTimeout()).json();
+        }
+        return status;
+    }
+
+    /** For what only adds to a report. Returns {@link Json#MISSING} if the store does not answer with success. */
+    public Json tryToRead(Request request) {
+        try {
+            return send(request).json();
+        } catch (CommandFailure failure) {
+            return Json.MISSING;
+        }
+    }
+
+    /** The issuer and the client for {@code raft-config login}; missing if the store offers none. */
+    Json loginOffer() {
+        try {
+            send(Request.get("caller").withoutTimeout().withoutLogin());
+            return Json.MISSING;
+        } catch (CommandFailure failure) {
+            if (failure.exitCode() == ExitCode.NOT_REACHABLE) {
+                throw failure;
+            }
+            return failure.problem().at("login");
+        }
+    }
+
+    /** The name of the person whose token this is. */
+    String nameOfHolder(String accessToken) {
+        try {
+            return send(Request.get("caller").withoutTimeout().withoutLogin().header("Authorization", Login.bearer(accessToken)))
+                    .json().text("name");
+        } catch (CommandFailure failure) {
+            throw failure.is("unauthorized")
+                    ? failure.withHint("The store rejects the tokens of this client. Give the client the audience of the store.")
+                    : failure;
+        }
+    }
+
+    /** Whether a request has changed the store. */
+    public boolean hasWritten() {
+        return hasWritten;
+    }
+
+    StoreSettings settings() {
+        return settings;
+    }
+
+    Duration timeout() {
+        return transport.connections().timeout();
     }
 
     /** @throws CommandFailure unless an address answers with success */
@@ -52,18 +119,19 @@ public final class StoreClient {
             try {
                 Response response = sendTo(address, request);
                 if (response.isSuccess()) {
+                    hasWritten |= request.changesStore();
                     return response;
                 } else if (!isTemporary(response)) {
                     // After 412, the condition of the first request can't hold any more either.
                     throw isInDoubt && response.status() != 412 ? unknown(request, reasons, response.json())
-                            : rejected(response);
+                            : rejected(request, response);
                 }
-                reasons.put(address,
+                reasons.put(transport.connections().describe(address),
                         response.isProblem() ? Response.messageOf(response.json()) : "HTTP status " + response.status());
                 isLost = response.status() != 429 && !(response.status() == 503 && response.isProblem());
                 hasReached = true;
             } catch (IOException e) {
-                reasons.put(address, String.valueOf(e.getMessage()));
+                reasons.put(transport.connections().describe(address), String.valueOf(e.getMessage()));
                 isLost = !(e instanceof HttpTransport.NotDelivered);
                 hasReached |= isLost;
             }
@@ -92,8 +160,11 @@ public final class StoreClient {
     }
 
     private Response sendTo(String address, Request request) throws IOException {
+        if (!request.usesLogin()) {
+            return transport.send(address, request, null);
+        }
         Response response = transport.send(address, request, login.authorization());
-        if (response.status() == 401 && login.ask()) {
+        if (response.status() == 401 && login.renew(() -> !loginOffer().isMissing())) {
             response = transport.send(address, request, login.authorization());
         }
         for (int i = 0; i < UNCHECKED_REPEATS && response.is("unchecked"); i++) {
@@ -107,9 +178,9 @@ public final class StoreClient {
         return response.status() == 429 || (response.status() >= 500 && response.status() != 507 && !response.is("unchecked"));
     }
 
-    private CommandFailure rejected(Response response) {
-        if (response.status() == 401) {
-            return login.rejected();
+    private CommandFailure rejected(Request request, Response response) {
+        if (response.status() == 401 && request.usesLogin()) {
+            return login.rejected(() -> !loginOffer().isMissing());
         } else if (!response.isProblem()) {
             return new CommandFailure(ExitCode.REJECTED, "The request was rejected with HTTP status " + response.status() + "."
                     + (response.status() == 413 ? " Raise quarkus.http.limits.max-body-size, or the limit of a proxy." : ""));
@@ -135,7 +206,7 @@ public final class StoreClient {
 
     /** The {@link System#nanoTime} until which a request that begins now is repeated. */
     public long deadline() {
-        return System.nanoTime() + transport.timeout().toNanos();
+        return System.nanoTime() + timeout().toNanos();
     }
 
     private static void pause() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -18,9 +19,12 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cli.terminal.ByteOrderMark;
+
 /**
  * The settings of one store. For {@code staging}, the setting {@code user} comes from the first of these:
- * {@code RAFT_CONFIG_STAGING_USER}, {@code staging.user} in the file of stores, {@code RAFT_CONFIG_USER}. Errors never repeat a
+ * {@code RAFT_CONFIG_STAGING_USER}, {@code staging.user} in the file of stores, {@code RAFT_CONFIG_USER}. {@link #user} is an exception.
+ * Errors never repeat a
  * URL or a line of the file, because these may have a password.
  */
 public final class StoreSettings {
@@ -65,7 +69,28 @@ public final class StoreSettings {
     }
 
     Optional<Path> caFile() {
-        return get("ca-file").map(Path::of);
+        return get("ca-file").map(this::withHome);
+    }
+
+    /** The user of a password for all stores is that for all stores: a script sets both, and the file names a person. */
+    Optional<String> user() {
+        return own("password").isPresent() ? get("user")
+                : nonEmpty(variableName("user")).or(() -> variable("user")).or(() -> get("user"));
+    }
+
+    Map<String, String> environment() {
+        return environment;
+    }
+
+    /** Not beside the file of stores, which people copy to other machines. */
+    Path loginFile() {
+        return nonEmpty("XDG_STATE_HOME").map(Path::of).orElse(home().resolve(".local/state")).resolve("raft-config")
+                .resolve(addresses.get(0).replaceFirst("/v1$", "").replaceAll("[^\\w.-]+", "_") + ".json");
+    }
+
+    /** What selects this store in a command that is suggested to the user. */
+    String option() {
+        return " --store " + (name != null ? name : String.join(",", addresses).replace("/raft-config/v1", ""));
     }
 
     Optional<String> get(String key) {
@@ -78,7 +103,8 @@ public final class StoreSettings {
     }
 
     private Optional<String> entry(String key) {
-        return Optional.ofNullable(file.getProperty(key)).map(String::strip).filter(it -> !it.isEmpty());
+        return Optional.ofNullable(file.getProperty(key)).map(it -> it.replaceAll("^\\h+|\\h+$", ""))
+                .map(it -> it.replaceFirst("^([\"'])(.*)\\1$", "$2")).filter(it -> !it.isEmpty());
     }
 
     /** The variable that sets {@code key} for this store. */
@@ -99,19 +125,28 @@ public final class StoreSettings {
     }
 
     private Path path() {
-        Path home = Path.of(nonEmpty("HOME").orElseGet(() -> System.getProperty("user.home")));
-        return variable("STORES").map(Path::of).orElse(nonEmpty("XDG_CONFIG_HOME").map(Path::of)
-                .orElse(home.resolve(".config")).resolve("raft-config/stores.properties"));
+        return variable("STORES").map(this::withHome).orElse(nonEmpty("XDG_CONFIG_HOME").map(Path::of)
+                .orElse(home().resolve(".config")).resolve("raft-config/stores.properties"));
+    }
+
+    private Path home() {
+        return Path.of(nonEmpty("HOME").orElseGet(() -> System.getProperty("user.home")));
+    }
+
+    /** No shell expands a tilde in a file, or in the variable of a pipeline. */
+    private Path withHome(String path) {
+        return path.startsWith("~/") ? home().resolve(path.substring(2)) : Path.of(path);
     }
 
     private static Properties read(Path path) {
         Properties properties = new Properties();
         try {
-            // An editor may add a byte order mark, or save a comment in another encoding.
-            String text = new String(Files.readAllBytes(path), StandardCharsets.UTF_8);
-            properties.load(new StringReader(text.replaceFirst("^\uFEFF", "")));
+            // An editor may save a comment in another encoding.
+            properties.load(new StringReader(new String(ByteOrderMark.toUtf8(Files.readAllBytes(path)), StandardCharsets.UTF_8)));
         } catch (NoSuchFileException e) {
             return properties;
+        } catch (CharacterCodingException e) {
+            throw CommandFailure.usage(path + " has an unknown encoding. Save it as UTF-8.");
         } catch (IOException e) {
             throw CommandFailure.ofFile("read", path, e);
         } catch (IllegalArgumentException e) {
@@ -122,10 +157,13 @@ public final class StoreSettings {
             throw CommandFailure.usage(path + " may have only default, NAME.url, NAME.user and NAME.ca-file.",
                     "Put a password into the variable RAFT_CONFIG_NAME_PASSWORD.");
         }
+        if (properties.values().toString().indexOf('\uFFFD') >= 0) {
+            throw CommandFailure.usage(path + " has a value that is not in UTF-8. Save it as UTF-8.");
+        }
         return properties;
     }
 
-    private static String address(String url) {
+    private String address(String url) {
         URI uri;
         try {
             uri = new URI(url);
@@ -146,8 +184,9 @@ public final class StoreSettings {
                 + (path.isEmpty() ? "/raft-config/v1" : path.endsWith("/v1") ? path : path + "/v1");
     }
 
-    private static CommandFailure invalidUrl() {
-        return CommandFailure
-                .usage("A store is a name such as staging, or URLs with commas, such as https://config.example.com.");
+    private CommandFailure invalidUrl() {
+        return CommandFailure.usage((name == null ? "A store is a name such as staging, or"
+                : (nonEmpty(variableName("url")).isPresent() ? variableName("url") : name + ".url in " + path()) + " must have")
+                + " URLs with commas, such as https://config.example.com. Each begins with http:// or https://.");
     }
 }

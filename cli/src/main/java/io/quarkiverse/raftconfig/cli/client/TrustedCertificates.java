@@ -13,14 +13,18 @@ import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 
 /** Trusts a private certificate authority. */
 final class TrustedCertificates {
     private TrustedCertificates() {
     }
 
-    /** @param file with one or more certificates in PEM. No others are trusted */
-    static SSLSocketFactory trusting(Path file) {
+    /**
+     * @param file with one or more certificates in PEM
+     * @param trustsUsualOnes whether the authorities that Java trusts count too
+     */
+    static SSLSocketFactory trusting(Path file, boolean trustsUsualOnes) {
         try (InputStream in = Files.newInputStream(file)) {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
@@ -31,6 +35,12 @@ final class TrustedCertificates {
                 throw new CertificateException();
             }
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            if (trustsUsualOnes) {
+                trust.init((KeyStore) null);
+                for (Certificate usual : ((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers()) {
+                    trusted.setCertificateEntry(String.valueOf(trusted.size()), usual);
+                }
+            }
             trust.init(trusted);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trust.getTrustManagers(), null);

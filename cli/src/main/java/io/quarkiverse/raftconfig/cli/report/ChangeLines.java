@@ -10,9 +10,14 @@ public final class ChangeLines {
     private ChangeLines() {
     }
 
-    /** @param change a change, or the response to the write of one property, which lacks the old value */
+    /** @param change a change, or the response to the write of one property, which may lack the old value */
     public static String of(Json change) {
+        return of(change, List.of());
+    }
+
+    static String of(Json change, List<String> moreNotes) {
         List<String> notes = notes(change);
+        notes.addAll(moreNotes);
         return difference(change) + (notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")");
     }
 
@@ -52,7 +57,8 @@ public final class ChangeLines {
             Json winner = change.at("shadowedBy");
             notes.add("overridden by " + winner.text(winner.text("source").equals("raft-config") ? "name" : "source"));
         }
-        change.list("hides").forEach(it -> notes.add("hides " + it.text("name") + ": " + ValueFormat.quoted(it, "value")));
+        change.list("hides").forEach(it -> notes.add("hides " + (it.text("name").startsWith("%") ? it.text("name") + ": "
+                : "the shared value ") + ValueFormat.quoted(it, "value")));
         if (change.has("didYouMean")) {
             notes.add("did you mean " + change.text("didYouMean") + "?");
         }

@@ -57,6 +57,8 @@ public record Remedies(Set<String> options) {
             remedy("profile-required", "Add --profile={profiles}, or --profile=prod if you want the values for prod."),
             remedy("file-is-flagd", "Import it with --format=flagd."),
             remedy("file-looks-like-yaml", "Add --format=yaml, or --format=properties if it is a .properties file."),
+            remedy("file-looks-like-env", "Add --format=env."),
+            remedy("file-has-other-object", "To leave it out, add --skip=refused."),
             remedy("file-looks-like-json", "If it is configuration, add --format=json."),
             remedy("file-is-listing", "To get a file, use raft-config export."),
             remedy("file-for-other-profiles", "Check --profile."),

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.cli.client.Json;
 
@@ -13,18 +14,18 @@ import io.quarkiverse.raftconfig.cli.client.Json;
  * request, or be a command to a runner.
  */
 final class SectionedReport {
-    private final List<String> lines = new ArrayList<>();
+    private final String summary;
+    /** Each begins with its heading. */
+    private final List<List<String>> sections = new ArrayList<>();
 
     SectionedReport(String summary) {
-        lines.add(summary);
+        this.summary = summary;
     }
 
     /** Adds nothing if there are no entries. */
     <T> void add(String heading, List<T> entries, Function<T, String> line) {
         if (!entries.isEmpty()) {
-            lines.add("");
-            lines.add(heading + ":");
-            entries.forEach(it -> lines.add(line.apply(it)));
+            sections.add(Stream.concat(Stream.of(heading + ":"), entries.stream().map(line)).toList());
         }
     }
 
@@ -56,7 +57,17 @@ final class SectionedReport {
         warn(heading, warnings);
     }
 
+    /** Removes the sections that the user has already seen in {@code earlier}. */
+    void leaveOut(SectionedReport earlier) {
+        sections.removeAll(earlier.sections);
+    }
+
     List<String> lines() {
-        return List.copyOf(lines);
+        List<String> lines = new ArrayList<>(List.of(summary));
+        for (List<String> section : sections) {
+            lines.add("");
+            lines.addAll(section);
+        }
+        return lines;
     }
 }

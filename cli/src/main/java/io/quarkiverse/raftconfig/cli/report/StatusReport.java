@@ -31,7 +31,9 @@ public final class StatusReport {
         List<Json> running = status.at("running").list("applications");
         running.forEach(it -> applications.add(it.text("name"), it.text("instances"), it.text("lowestRevision"),
                 it.text("sharedToken")));
-        add(lines, applications.lines(), running);
+        List<String> notRunning = status.at("running").texts("notRunning");
+        notRunning.forEach(it -> applications.add(it, "none"));
+        add(lines, applications.lines(), running.isEmpty() ? notRunning : running);
         for (Json failed : status.at("running").list("failedStarts")) {
             lines.add("");
             lines.addAll(FailedStartsReport.of(failed, storeOption));
@@ -71,6 +73,8 @@ public final class StatusReport {
         }
         Json running = status.at("running");
         running.texts("missingMembers").forEach(it -> problems.add(it + ": its followers are not counted"));
+        running.list("invalidTokens").forEach(it -> problems.add(it.text("application") + ": no instance can start with the token "
+                + it.text("id") + ", because it was made from another peer secret. Create a new token, and withdraw this one"));
         if (running.has("unknown") && !running.text("unknown").equals("0")) {
             problems.add("Instances that are starting, or have an earlier version: " + running.text("unknown"));
         }

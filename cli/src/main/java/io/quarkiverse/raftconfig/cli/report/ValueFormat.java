@@ -44,6 +44,11 @@ public final class ValueFormat {
         return holder.has("masked") ? SECRET : cell(holder.text("value"));
     }
 
+    /** As {@link #cell}, for the value before a change. */
+    public static String oldCell(Json change) {
+        return change.has("masked") || change.has("oldMasked") ? SECRET : cell(change.text("old"));
+    }
+
     public static String cell(String text) {
         String shown = start(text, IN_TABLES_MAX);
         return shown.replace("\n", "\\n") + (shown.equals(text) ? "" : "...");

@@ -3,19 +3,50 @@ package io.quarkiverse.raftconfig.cli.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.client.Json;
 
-/** Shows the response to a write or a dry run. Warnings come before the changes, because a pipeline may cut a long text. */
-public final class WriteReport {
-    private WriteReport() {
+/**
+ * Shows the response to a write or a dry run. Warnings come before the changes, because a pipeline may cut a long text.
+ *
+ * @param application of {@code --app}; null to show names as they are stored
+ */
+public record WriteReport(Remedies remedies, @Nullable String application, RestartAdvice restartAdvice) {
+    /** All applications read these profiles. */
+    private static final Pattern SHARED = Pattern.compile("(?s)(?:%(?:prod|dev|test)\\.|[^%]).*");
+    private static final String BY_ALL = "shared by all applications";
+
+    public List<String> of(Json response) {
+        List<Json> changes = changes(response);
+        if (changes.size() != 1 || response.has("proposal")) {
+            return report(response, summary(response), true).lines();
+        }
+        Json change = changes.get(0);
+        if (response.has("needsApproval")) {
+            change = change.with("needsApproval", true);
+        }
+        String line = ChangeLines.of(OwnNames.shorten(change, application), isShared(change) ? List.of(BY_ALL) : List.of());
+        return report(response, (response.has("dryRun") ? "Dry run" : "Revision " + response.text("revision")) + ": " + line,
+                false).lines();
     }
 
-    public static List<String> of(Json response, Remedies remedies) {
+    /** Without what the user has already seen in {@code preview}. */
+    public List<String> after(Json preview, Json response) {
+        SectionedReport report = report(response, summary(response), false);
+        report.leaveOut(report(preview, "", false));
+        return report.lines();
+    }
+
+    private SectionedReport report(Json stored, String summary, boolean listsChanges) {
+        Json response = OwnNames.shorten(stored, application);
         List<Json> changes = changes(response);
-        SectionedReport report = new SectionedReport(summary(response, changes.size()));
+        SectionedReport report = new SectionedReport(summary);
         report.add("Changed by others", response.list("drift"), ChangeLines::drift);
         report.warn("Secrets that the store lacks", response.texts("missingSecrets"));
+        report.warn("Variables that set no declared property, and keep their names", response.texts("unresolvedVariables"));
         report.warn("Applications that could not check the values", response.texts("unchecked"));
         report.warn("Applications that could not make all checks", response.texts("partlyChecked"));
         report.warnByReason("An application could no longer start", response.list("startProblems"), it -> it.text("name"),
@@ -29,12 +60,23 @@ public final class WriteReport {
         report.add("Cancelled plans", response.list("cancelled"), it -> "! " + ChangeLines.plan(it));
         report.add("Plans", response.list("plans"),
                 it -> (it.text("event").equals("PLANNED") ? "+ " : "- ") + ChangeLines.plan(it));
-        report.add("Changes", changes, ChangeLines::of);
+        report.add("Changes", listsChanges ? changes : List.of(), ChangeLines::of);
+        report.warn("Why a restart is needed", restartAdvice.of(changes(stored)));
         report.add("Tried on", response.at("trial").list("instances"),
                 it -> "= " + it.text("application") + " on " + it.text("node") + ": " + it.text("text"));
-        report.warnByReason("Left out", response.list("skipped"), it -> it.text("name"), "reason", remedies);
+        report.warnByReason("Left out", response.list("skipped").stream().map(it -> it.with("code", codeWithRemedy(it))).toList(),
+                it -> it.text("name").equals("body") ? "The file" : it.text("name"), "reason", remedies);
         report.add("Same value, written again to record the source", response.texts("confirmed"), it -> "= " + it);
-        return report.lines();
+        return report;
+    }
+
+    /** The remedy for another object is to skip it, which has happened. */
+    private static String codeWithRemedy(Json skipped) {
+        return skipped.text("code").equals("file-has-other-object") ? "" : skipped.text("code");
+    }
+
+    private static boolean isShared(Json change) {
+        return SHARED.matcher(change.text("name")).matches();
     }
 
     private static List<Json> changes(Json response) {
@@ -46,8 +88,11 @@ public final class WriteReport {
                 .filter(it -> !confirmed.contains(it.text("name"))).toList();
     }
 
-    private static String summary(Json response, int count) {
-        String changes = ValueFormat.count(count, "change");
+    private static String summary(Json response) {
+        int count = changes(response).size();
+        long shared = changes(response).stream().filter(WriteReport::isShared).count();
+        String changes = ValueFormat.count(count, "change")
+                + (shared == 0 ? "" : ", " + (shared == count ? "" : shared + " of them ") + BY_ALL);
         if (response.has("dryRun")) {
             return "Dry run: " + changes + "." + (response.has("needsApproval") ? " A second person must approve this." : "");
         } else if (response.has("proposal")) {

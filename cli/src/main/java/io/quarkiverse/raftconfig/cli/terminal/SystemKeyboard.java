@@ -15,34 +15,36 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SystemKeyboard implements Keyboard {
     private static final String READ = "printf %s \"$1\" > /dev/tty && IFS= read -r line && printf %s \"$line\"";
-    private static final String READ_HIDDEN = "trap 'stty echo; echo > /dev/tty' EXIT; trap exit INT TERM; stty -echo && "
-            + READ;
+    private static final String READ_HIDDEN = "saved=$(stty -g) || exit; trap 'stty \"$saved\"; echo > /dev/tty' EXIT; "
+            + "trap exit INT TERM; stty -echo && " + READ;
+    /** Without line editing, {@code cat} also gets an incomplete line. It ends after half a second without input. */
+    private static final String READ_PASTE = READ_HIDDEN + " && echo && stty -icanon min 0 time 5 && cat";
 
     @Override
     public Optional<String> ask(String prompt, boolean isHidden) {
         Console console = console();
         if (console == null) {
-            return shell(Redirect.from(new File("/dev/tty")), isHidden ? READ_HIDDEN : READ, prompt);
+            return shell(isHidden ? READ_HIDDEN : READ, prompt);
         }
         return isHidden ? Optional.ofNullable(console.readPassword("%s", prompt)).map(String::new)
                 : Optional.ofNullable(console.readLine("%s", prompt));
     }
 
     @Override
-    public boolean isStandardInput() {
-        return console() != null || shell(Redirect.INHERIT, "test -t 0", "").isPresent();
+    public Optional<String> askForPaste(String prompt) {
+        return new File("/dev/tty").exists() ? shell(READ_PASTE, prompt) : ask(prompt, true);
     }
 
-    private static @Nullable Console console() {
+    static @Nullable Console console() {
         // Otherwise Java 22 to 24 return a console even without a terminal.
         System.setProperty("jdk.console", "java.base");
         return System.console();
     }
 
     /** Empty if the script fails, or if there is no shell or terminal. */
-    private static Optional<String> shell(Redirect input, String script, String argument) {
+    private static Optional<String> shell(String script, String prompt) {
         try {
-            Process shell = new ProcessBuilder("sh", "-c", script, "sh", argument).redirectInput(input)
+            Process shell = new ProcessBuilder("sh", "-c", script, "sh", prompt).redirectInput(new File("/dev/tty"))
                     .redirectError(Redirect.DISCARD).start();
             String output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             return shell.onExit().join().exitValue() == 0 ? Optional.of(output) : Optional.empty();

@@ -3,33 +3,45 @@ package io.quarkiverse.raftconfig.cli.terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
- * The standard streams. Results go to {@code out}; errors, progress and questions go to {@code err}. Text is escaped also for a
+ * The standard streams. Results go to {@code out}; errors, progress and questions go to {@code err}. Reports are escaped also for a
  * pipe, because that may end in a terminal.
+ *
+ * @param inputKind may take some milliseconds, like {@code outputKind}
  */
-public record Terminal(InputStream in, PrintWriter out, PrintWriter err, Keyboard keyboard) {
+public record Terminal(InputStream in, PrintStream out, PrintWriter err, Keyboard keyboard, Supplier<StreamKind> inputKind,
+        Supplier<StreamKind> outputKind) {
 
     public void print(List<String> lines) {
-        write(out, lines);
+        write(joined(lines));
     }
 
     public void printJson(String json) {
-        out.append(TerminalEscaping.json(json)).append('\n').flush();
+        write(TerminalEscaping.json(json) + "\n");
     }
 
-    /** Prints a value or a file, which may have several lines. */
+    /** Prints a value or a file. A file or a pipe gets it unchanged. */
     public void printDocument(String text) {
-        out.append(TerminalEscaping.document(text)).flush();
+        String shown = TerminalEscaping.document(text.endsWith("\n") || text.isEmpty() ? text : text + "\n");
+        write(!shown.equals(text) && outputKind.get() == StreamKind.TERMINAL ? shown : text);
+    }
+
+    public void printBytes(byte[] bytes) {
+        out.writeBytes(bytes);
+        out.flush();
     }
 
     public void note(List<String> lines) {
-        write(err, lines);
+        err.append(joined(lines)).flush();
     }
 
     public void note(String line) {
@@ -59,8 +71,16 @@ public record Terminal(InputStream in, PrintWriter out, PrintWriter err, Keyboar
         }
     }
 
-    private static void write(PrintWriter stream, List<String> lines) {
-        lines.forEach(line -> stream.append(TerminalEscaping.line(line)).append('\n'));
-        stream.flush();
+    /** For a question after standard input was used for something else. Empty without a terminal. */
+    public Optional<String> askAtKeyboard(String question) {
+        return keyboard.ask(TerminalEscaping.line(question), false).map(String::strip);
+    }
+
+    private void write(String text) {
+        printBytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String joined(List<String> lines) {
+        return lines.stream().map(line -> TerminalEscaping.line(line) + "\n").collect(Collectors.joining());
     }
 }

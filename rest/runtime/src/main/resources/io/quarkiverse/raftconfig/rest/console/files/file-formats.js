@@ -7,12 +7,14 @@ const BEGINNING_BYTES = 65_536;
 
 /**
  * @param {File} file
- * @returns {Promise<string | undefined>} `properties`, `yaml` or `json`; undefined if it is none of them
+ * @returns {Promise<string | undefined>} `properties`, `yaml`, `json` or `env`; undefined if it is none of them
  */
 export async function formatOf(file) {
     const named = [...file.name.matchAll(NAME)].at(-1)?.[1].toLowerCase();
     if (named) {
         return named === 'yml' ? 'yaml' : named;
+    } else if (/^\.env\.|\.env$/i.test(file.name)) {
+        return 'env';
     }
     const bytes = new Uint8Array(await file.slice(0, BEGINNING_BYTES).arrayBuffer());
     // In UTF-16, every other byte of a plain text is 0.
@@ -24,6 +26,8 @@ export async function formatOf(file) {
     const first = lines[0] ?? '';
     if (/^\s*\{/.test(first)) {
         return 'json';
+    } else if (/^export\s+\w+=/.test(first)) {
+        return 'env';
     } else if (/^[^\s=:]+\s*=/.test(first)) {
         return 'properties';
     }

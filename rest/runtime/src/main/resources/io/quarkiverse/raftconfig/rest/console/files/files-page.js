@@ -157,7 +157,7 @@ export class FilesPage extends Part {
             unused: options.rejectUnused ? 'reject' : '',
             ...(source && { source, commit, drift: options.overwrite ? 'overwrite' : 'keep' }),
         };
-        const headers = { 'If-Match': eTag, 'Content-Type': FORMATS[format] };
+        const headers = { 'If-Match': eTag, 'Content-Type': FORMATS[format] ?? 'text/plain' };
         return this.app.api.ask('POST', 'import', { query, headers, body: file });
     }
 
@@ -235,9 +235,10 @@ export class FilesPage extends Part {
      * @param {string} ending
      */
     #name(ending) {
-        const { application, clusterId } = this.app.session.environment ?? {};
+        const { application, clusterId, storeName } = this.app.session.environment ?? {};
         const day = new Date(now()).toLocaleDateString('sv');
-        const parts = [this.#application, application?.name, ...(application?.profiles ?? []), clusterId?.slice(0, 8), day];
+        const store = storeName ? [storeName] : [application?.name, ...(application?.profiles ?? [])];
+        const parts = [this.#application, ...store, clusterId?.slice(0, 8), day];
         return `${[...new Set(parts)].filter(Boolean).join('-')}.${ending}`;
     }
 

@@ -15,6 +15,7 @@ export const OPTIONS = /** @type {Record<string, string>} */ ({
     'file-for-some-profiles': 'replace',
     'must-be-secret': 'secret',
     'partly-importable': 'skip',
+    'file-has-other-object': 'skip',
     'profile-required': 'import.profile',
     'too-many-removals': 'import.maxRemovals',
     'trial-needs-restart': 'tryFirst',

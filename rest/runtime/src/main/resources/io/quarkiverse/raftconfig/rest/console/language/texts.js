@@ -623,6 +623,8 @@ export const texts = {
         'reason.profile-required':
             'Running instances have the profile {profiles}. They read other values from this file than those for prod: {names}',
         'reason.file-looks-like-yaml': 'looks like YAML',
+        'reason.file-looks-like-env': 'looks like a .env file',
+        'reason.file-has-other-object': 'has the {kind} {name} in document {document}. Only a ConfigMap with data can be imported',
         'reason.file-is-listing': 'is a response that describes properties',
         'reason.file-for-other-profiles': 'has only properties for other profiles than {profiles}',
         'reason.file-for-some-profiles':
@@ -644,6 +646,8 @@ export const texts = {
         'wayOut.file-for-other-profiles': 'Check “{option}”.',
         'wayOut.file-for-some-profiles': 'Clear “{option}”, or limit the import to a prefix such as %dev.',
         'wayOut.file-looks-like-yaml': 'Let its name end with .yaml.',
+        'wayOut.file-looks-like-env': 'Let its name end with .env.',
+        'wayOut.file-has-other-object': 'To leave it out, choose “{option}”.',
         'wayOut.file-looks-like-json': 'If it is configuration, let its name end with .json.',
         'wayOut.file-is-listing': '“Export” makes a file that can be imported.',
 
@@ -1290,6 +1294,8 @@ export const texts = {
         'reason.profile-required':
             'Laufende Instanzen haben das Profil {profiles}. Sie lesen aus dieser Datei andere Werte als die für prod: {names}',
         'reason.file-looks-like-yaml': 'sieht aus wie YAML',
+        'reason.file-looks-like-env': 'sieht aus wie eine .env-Datei',
+        'reason.file-has-other-object': 'enthält {kind} {name} in Dokument {document}. Nur eine ConfigMap mit Daten lässt sich importieren',
         'reason.file-is-listing': 'ist eine Antwort, die Werte beschreibt',
         'reason.file-for-other-profiles': 'hat nur Werte für andere Profile als {profiles}',
         'reason.file-for-some-profiles':
@@ -1311,6 +1317,8 @@ export const texts = {
         'wayOut.file-for-other-profiles': 'Prüfe „{option}“.',
         'wayOut.file-for-some-profiles': 'Wähle „{option}“ ab, oder beschränke den Import auf ein Präfix wie %dev.',
         'wayOut.file-looks-like-yaml': 'Lass ihren Namen auf .yaml enden.',
+        'wayOut.file-looks-like-env': 'Lass ihren Namen auf .env enden.',
+        'wayOut.file-has-other-object': 'Um es auszulassen, wähle „{option}“.',
         'wayOut.file-looks-like-json': 'Wenn es Konfiguration ist, lass ihren Namen auf .json enden.',
         'wayOut.file-is-listing': '„Export“ erzeugt eine Datei, die sich importieren lässt.',
 

@@ -5,21 +5,23 @@ import { t } from '../language/texts.js';
  * @typedef {object} Environment what this page changes
  * @property {{ name: string, profiles: string[], color: string | null }} application
  * @property {string | null} clusterId
+ * @property {string} [storeName]
  */
 
 /**
- * Without the name of the application, which is the profile of its own properties.
+ * The name of the store, or else its profiles. The name of its application is only the profile of its own properties.
  *
- * @param {Environment['application']} application
+ * @param {Environment} environment
  */
-function otherProfiles({ name, profiles }) {
-    return profiles.filter((it) => it !== name).join(', ');
+function nameOfStore({ application: { name, profiles }, storeName }) {
+    return storeName ?? profiles.filter((it) => it !== name).join(', ');
 }
 
 /** @param {Environment} environment */
-export function badge({ application, clusterId }) {
+export function badge(environment) {
+    const { application, clusterId } = environment;
     return html`<p class="environment" translate="no">
-        <b>${otherProfiles(application)}</b> ${application.name}
+        <b>${nameOfStore(environment)}</b> ${application.name}
         ${clusterId ? html`<span title=${clusterId}>${t('clusterIs', { id: clusterId.slice(0, 8) })}</span>` : ''}
     </p>`;
 }
@@ -28,8 +30,8 @@ export function badge({ application, clusterId }) {
  * @param {Environment} environment
  * @param {string} [name] of the application in the frame
  */
-export function tabTitle({ application }, name = application.name) {
-    return `${otherProfiles(application)} · ${name} – ${t('title')}`;
+export function tabTitle(environment, name = environment.application.name) {
+    return `${nameOfStore(environment)} · ${name} – ${t('title')}`;
 }
 
 /**

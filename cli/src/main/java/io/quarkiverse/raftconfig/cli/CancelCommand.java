@@ -1,0 +1,38 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.List;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.report.PlanReport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(header = { "raft-config cancel discount --app orders", "raft-config cancel discount --app orders -m 'The sale is off'" }, description = "Cancel the plan of a property.", footer = "%nIf you cancel the end of a temporary value, that value stays for good.")
+final class CancelCommand implements Runnable {
+    @Parameters(paramLabel = "NAME", description = "The name of the property.")
+    String name = "";
+
+    @Option(names = "--dry-run", description = "Show the plan, but don't cancel it.")
+    boolean isDryRun;
+
+    @Mixin
+    AuthorOptions author = new AuthorOptions();
+
+    private final CommandContext context;
+
+    CancelCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public void run() {
+        Json response = context.store()
+                .send(author.addTo(context.request("DELETE", "plans", name).dryRun(isDryRun).checkedBy("raft-config plans")))
+                .json();
+        context.show(response, () -> response.has("proposal") ? context.writeReport(context.store()).of(response)
+                : List.of((isDryRun ? "Dry run, would cancel: " : "Cancelled: ") + name + " " + PlanReport.cell(response)
+                        + (response.text("kind").equals("END") ? ". The present value stays." : ".")));
+    }
+}

@@ -1,0 +1,115 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
+import io.quarkiverse.raftconfig.cli.client.ExitCode;
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Request;
+
+/** The values that a running application gets, and where each comes from. One of its instances is asked. */
+final class EffectiveValues {
+    /** SmallRye Config names the source of a file after its URL. */
+    private static final Pattern FILE = Pattern.compile(".*[=/:]((?:config/)?[^=/:?]+)(?:\\?.*)?]");
+
+    private final CommandContext context;
+    private final String application;
+
+    EffectiveValues(CommandContext context, ReadOptions read) {
+        if (context.application == null) {
+            throw CommandFailure.usage("--effective shows what one application uses. Add its name, as in --app orders.");
+        } else if (read.revision != null || read.isLocal) {
+            throw CommandFailure.usage("--effective asks a running instance. Leave out --revision and --local.");
+        }
+        this.context = context;
+        this.application = context.application;
+    }
+
+    /** Returns {@code application}, {@code build} and {@code properties}, sorted by name. */
+    Json read(String prefix) {
+        Json build = build();
+        Json schema = context.store()
+                .send(Request.get("applications", application, "schema").with("build", build.text("id")).withoutTimeout()).json();
+        if (!schema.has("deployed")) {
+            context.terminal().note(application + " does not report the values of its files, so only stored ones are shown.");
+        }
+        SortedMap<String, Json> byName = new TreeMap<>();
+        schema.list("deployed").stream().filter(it -> it.text("name").startsWith(prefix))
+                .forEach(it -> byName.put(it.text("name"), deployed(it, it.text("source"))));
+        List<Json> stored = context.readPages(Request.get("applications", application, "effective").with("prefix", prefix)
+                .with("build", build.text("id")).withoutTimeout(), "properties", Integer.MAX_VALUE).list("properties");
+        for (Json property : stored) {
+            String name = property.text("name").replaceFirst("^%[^.]*\\.", "");
+            Json winner = property.at("shadowedBy");
+            if (winner.isMissing()) {
+                byName.put(name, stored(name, property));
+            } else if (!winner.text("source").equals("raft-config")) {
+                Json known = byName.getOrDefault(name, Json.EMPTY.with("name", name).with("masked", true));
+                byName.put(name, deployed(known, winner.text("source")).with("overrides", property.text("name")));
+            }
+        }
+        build.at("restartPending").texts("names")
+                .forEach(name -> byName.computeIfPresent(name, (same, it) -> it.with("restartPending", true)));
+        return Json.EMPTY.with("application", application).with("build", build.text("id")).with("properties",
+                List.copyOf(byName.values()));
+    }
+
+    private Json build() {
+        List<Json> builds = context.store().send(Request.get("applications").withoutTimeout()).json().list("applications")
+                .stream().filter(it -> it.text("name").equals(application)).flatMap(it -> it.list("builds").stream()).toList();
+        if (builds.isEmpty()) {
+            KnownApplications.require(context, context.store());
+            throw new CommandFailure(ExitCode.NOT_FOUND,
+                    "No instance of " + application + " runs. Without --effective, the command shows what is stored for it.");
+        } else if (builds.size() > 1) {
+            context.terminal().note(application + " runs in " + builds.size() + " builds. These are the values of "
+                    + builds.get(0).text("id") + ".");
+        }
+        return builds.get(0);
+    }
+
+    private Json stored(String name, Json property) {
+        return property.only(Set.of("value", "masked", "revision", "effect", "rejectedBy")::contains).with("name", name)
+                .with("origin", property.text("name").equals(context.stored(name)) ? "own" : "shared")
+                .with("storedAs", property.text("name"));
+    }
+
+    private static Json deployed(Json value, String source) {
+        Matcher file = FILE.matcher(source);
+        return value.only(Set.of("name", "value", "masked")::contains)
+                .with("origin", source.equals("DefaultValuesConfigSource") ? "default" : "deployed")
+                .with("source", file.matches() ? file.group(1) : source);
+    }
+
+    /** Where the value of one of the properties comes from, and why the application may not use it. */
+    static String origin(Json property) {
+        String origin = switch (property.text("origin")) {
+            case "own" -> "its own stored value";
+            case "shared" -> "a shared value" + (property.text("storedAs").startsWith("%") ? ", " + property.text("storedAs") : "");
+            case "default" -> "a default";
+            default -> switch (property.text("source")) {
+                case "EnvConfigSource" -> "an environment variable";
+                case "SysPropConfigSource" -> "a system property";
+                default -> property.text("source");
+            };
+        };
+        List<String> notes = new ArrayList<>();
+        if (property.has("overrides")) {
+            notes.add("it overrides the stored " + property.text("overrides"));
+        }
+        if (property.text("effect").equals("unused")) {
+            notes.add("the application does not read it");
+        }
+        if (property.has("restartPending")) {
+            notes.add("an instance keeps an older value until it restarts");
+        }
+        property.list("rejectedBy").forEach(it -> notes.add(it.text("place") + " keeps an older value: " + it.text("reason")));
+        return notes.isEmpty() ? origin : origin + " (" + String.join("; ", notes) + ")";
+    }
+}
