@@ -165,7 +165,7 @@
                     <systemPropertyVariables>
                         <!-- KubernetesTargetsTest builds an application there, because manifests are only generated within a project. -->
                         <project.build.directory>${project.build.directory}</project.build.directory>
-                        <!-- See "Time limits" in docs/testing.md. -->
+                        <!-- See "Time limits" in docs/contributing/testing.md. -->
                         <raft-config.test.time-factor>5</raft-config.test.time-factor>
                     </systemPropertyVariables>
                 </configuration>

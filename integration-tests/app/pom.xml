@@ -145,7 +145,7 @@
                         <artifactId>quarkus-maven-plugin</artifactId>
                         <executions>
                             <execution>
-                                <!-- A second package from which the JVM can archive the classes: see "Starting quickly" in docs/operations.md. -->
+                                <!-- A second package from which the JVM can archive the classes: see "Starting quickly" in docs/how-to/operations.md. -->
                                 <id>for-archive</id>
                                 <goals>
                                     <goal>build</goal>

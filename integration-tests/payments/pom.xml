@@ -60,7 +60,7 @@
                 <artifactId>quarkus-maven-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- The service of docs/store.md. -->
+                        <!-- The service of docs/how-to/store.md. -->
                         <configuration>
                             <properties>
                                 <quarkus.package.output-directory>orders/quarkus-app</quarkus.package.output-directory>

@@ -55,7 +55,7 @@
                 <configuration>
                     <systemPropertyVariables>
                         <quarkus.http.test-port>0</quarkus.http.test-port>
-                        <!-- See "Time limits" in docs/testing.md. -->
+                        <!-- See "Time limits" in docs/contributing/testing.md. -->
                         <raft-config.test.time-factor>5</raft-config.test.time-factor>
                     </systemPropertyVariables>
                     <!-- For FlagsOfMemberTest. -->

@@ -2,7 +2,7 @@
 name: "Raft Config - OpenFeature"
 description: "Feature flags in the replicated configuration, evaluated in your process through OpenFeature"
 metadata:
-  guide: "https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/flags.md"
+  guide: "https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/how-to/flags.md"
   icon-url: "https://raw.githubusercontent.com/quarkiverse/quarkus-raft-config/main/docs/icon.svg"
   keywords:
     - "config"

@@ -40,8 +40,17 @@ class DocsTest {
     }
 
     @Test
+    void theIndexHasEveryPage() throws IOException {
+        Path docs = ROOT.resolve("docs");
+        List<Path> listed = find(LINK, docs.resolve("README.md")).stream().map(link -> docs.resolve(link.group(1))).toList();
+
+        assertThat(pages()).filteredOn(page -> page.startsWith(docs) && !page.startsWith(docs.resolve("adr")))
+                .filteredOn(page -> !page.endsWith("README.md")).isSubsetOf(listed);
+    }
+
+    @Test
     void everyNamedClassExists() throws IOException {
-        assertThat(find(CLASS, ROOT.resolve("docs/architecture.md"))).hasSizeGreaterThan(20);
+        assertThat(find(CLASS, ROOT.resolve("docs/contributing/architecture.md"))).hasSizeGreaterThan(20);
         assertThat(wrong(CLASS, (page, name) -> SOURCES.stream()
                 .anyMatch(sources -> Files.exists(sources.resolve(name.group(1) + ".java"))))).isEmpty();
     }
@@ -49,7 +58,7 @@ class DocsTest {
     @Test
     void theExampleOfATestIsATestOfTheShop() throws IOException {
         Path tests = ROOT.resolve("integration-tests/app/src/test/java/io/quarkiverse/raftconfig/it/shop");
-        String shown = Files.readString(ROOT.resolve("docs/testing-your-application.md"));
+        String shown = Files.readString(ROOT.resolve("docs/how-to/testing-your-application.md"));
         String unitTest = Files.readString(tests.resolve("DiscountTest.java"));
 
         assertThat(shown).contains(unitTest.substring(unitTest.indexOf("@QuarkusTest")));
@@ -64,14 +73,10 @@ class DocsTest {
                 .map(found -> page + ": " + found.group())).toList();
     }
 
-    /** All but those in docs/reference, which are generated. */
     private static List<Path> pages() throws IOException {
         try (Stream<Path> root = Files.list(ROOT);
-                Stream<Path> docs = Files.list(ROOT.resolve("docs"));
-                Stream<Path> unreleased = Files.list(ROOT.resolve("docs/unreleased"));
-                Stream<Path> decisions = Files.list(ROOT.resolve("docs/adr"))) {
-            return Stream.of(root, docs, unreleased, decisions).flatMap(files -> files)
-                    .filter(file -> file.toString().endsWith(".md"))
+                Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+            return Stream.concat(root, docs).filter(file -> file.toString().endsWith(".md"))
                     .sorted().toList();
         }
     }

@@ -5,7 +5,7 @@ package io.quarkiverse.raftconfig.raft;
  * and writes at the level of its cluster. So nodes of two versions work together, and an update can be rolled back. The
  * level is part of the {@link Membership}: it rises only when every member can read the next one.
  * <p>
- * {@code docs/upgrades.md} lists what each level brings, and {@code docs/formats.md} the formats that depend on it.
+ * {@code docs/how-to/upgrades.md} lists what each level brings, and {@code docs/formats.md} the formats that depend on it.
  */
 public final class FeatureLevel {
     /** The level of version 0.1.0. A node that reports no level reads only this one. */

@@ -79,7 +79,7 @@ class MutantsTest {
 
     @Test
     void theExamplesInTheDocumentationAreUpToDate() throws IOException {
-        List<String> examples = Files.readAllLines(Path.of("../docs/testing.md")).stream()
+        List<String> examples = Files.readAllLines(Path.of("../docs/contributing/testing.md")).stream()
                 .filter(line -> line.matches("\\| [A-Z]?\\d+[a-z]? \\|.*")).toList();
         assertThat(examples).isNotEmpty().isSubsetOf(Mutant.all().stream().map(Mutant::row).toList());
     }

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
-/** The table of rules in {@code docs/architecture.md} is that of the code. */
+/** The table of rules in {@code docs/contributing/architecture.md} is that of the code. */
 class WritePolicyTest {
     private static final List<Column> COLUMNS = List.of(new Column("change", ChangeWrite.KIND.policy()),
             new Column("import", ImportWrite.KIND.policy()), new Column("approval", ApprovalWrite.POLICY),
@@ -29,7 +29,7 @@ class WritePolicyTest {
 
     @Test
     void theDocsShowEachRule() throws IOException {
-        List<String> page = Files.readAllLines(Path.of("../docs/architecture.md"));
+        List<String> page = Files.readAllLines(Path.of("../docs/contributing/architecture.md"));
         assertThat(page).contains("| rule | requires | "
                 + COLUMNS.stream().map(Column::title).collect(Collectors.joining(" | ")) + " | again on the member |");
         for (WriteRule rule : WriteRule.values()) {

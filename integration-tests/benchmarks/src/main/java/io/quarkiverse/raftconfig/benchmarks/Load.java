@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.it.cluster.Percentiles;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /**
- * Figures of a whole cluster of three. See {@code docs/performance.md} for what they were, and how to run it.
+ * Figures of a whole cluster of three. See {@code docs/reference/performance.md} for what they were, and how to run it.
  * <p>
  * The replicas share the machine with the program that writes: compare the figures with each other, not with those of three
  * machines.

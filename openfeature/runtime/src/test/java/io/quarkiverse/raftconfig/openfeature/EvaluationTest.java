@@ -213,7 +213,7 @@ class EvaluationTest {
 
     @Test
     void theFlagOfThePageIsOnForOneTenantAndAFifthOfTheOthers() throws IOException {
-        String page = Files.readString(Path.of("../../docs/flags.md"));
+        String page = Files.readString(Path.of("../../docs/how-to/flags.md"));
         String flag = page.substring(page.indexOf("\n{\n"), page.lastIndexOf("\n}\n") + 2);
 
         assertThat(usersWith("20%")).isEqualTo(usersWith(flag));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkus.test.junit.QuarkusTest;
 
-/** The example of docs/testing-your-application.md. */
+/** The example of docs/how-to/testing-your-application.md. */
 @QuarkusTest
 class DiscountTest {
     @Inject

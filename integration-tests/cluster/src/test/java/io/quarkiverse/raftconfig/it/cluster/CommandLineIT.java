@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.it.Ports;
 
 /**
- * The commands of {@code docs/cli.md}, {@code store.md} and {@code operations.md}. Staging is a store of three members, which
+ * The commands of {@code docs/how-to/cli.md}, {@code store.md} and {@code operations.md}. Staging is a store of three members, which
  * the shop follows as {@code orders}. Production has one member, and no service.
  */
 @Tag("processes")
@@ -53,7 +53,7 @@ class CommandLineIT {
         STAGING.start();
         PRODUCTION.start();
         Files.writeString(Files.createDirectories(HOME.resolve(".config/raft-config")).resolve("stores.properties"),
-                block("cli.md", "Stores and logins", 0).replaceFirst("https://a.*", StoreMembers.urls(STAGING.replicas()))
+                block("how-to/cli.md", "Stores and logins", 0).replaceFirst("https://a.*", StoreMembers.urls(STAGING.replicas()))
                         .replace("https://config.example.com", StoreMembers.urls(PRODUCTION.replicas())));
         SHELL.set("RAFT_CONFIG_STAGING_PASSWORD", "of-ann");
         SHELL.set("RAFT_CONFIG_USER", "admin");
@@ -81,7 +81,7 @@ class CommandLineIT {
     void readsAndWritesAsOnItsPage() throws IOException {
         Files.writeString(HOME.resolve("key.txt"), "canary\n");
 
-        List<String> printed = block("cli.md", "Read and write", 0).lines().map(it -> SHELL.runChecked(it).success()).toList();
+        List<String> printed = block("how-to/cli.md", "Read and write", 0).lines().map(it -> SHELL.runChecked(it).success()).toList();
 
         assertThat(printed.get(0)).contains("%orders.shop.banner: ", "\"Sale\" (live");
         assertThat(printed.get(1)).isEqualTo("Sale\n");
@@ -138,7 +138,7 @@ class CommandLineIT {
                 echo canary | raft-config set bank.key --app billing --secret
                 echo canary | raft-config set mail.key --app billing --secret
                 echo own | raft-config set mail.key --app billing --secret --store production""").success();
-        List<String> page = block("cli.md", "Compare and promote", 0).replace("orders", "billing").lines().toList();
+        List<String> page = block("how-to/cli.md", "Compare and promote", 0).replace("orders", "billing").lines().toList();
         String promote = page.get(1) + " --force";
         assertThat(SHELL.run(page.get(0) + " --exit-code").failure(6))
                 .contains("4 differences", "+ %billing.bank.key: (secret)", "+ %billing.size: \"1\"")
@@ -265,7 +265,7 @@ class CommandLineIT {
                     .containsOnlyOnce("\"second\" -> \"first\"").containsOnlyOnce("NAME"));
             assertThat(SHELL.run("raft-config history n --app audit --json").json().path("revisions").findValuesAsText("value"))
                     .containsExactly("first", "second", "first");
-            soon().untilAsserted(() -> assertThat(SHELL.run(block("operations.md", "Health", 0)).success())
+            soon().untilAsserted(() -> assertThat(SHELL.run(block("how-to/operations.md", "Health", 0)).success())
                     .containsPattern("\na +unreachable").containsPattern("\n[bc] +leader").containsPattern("\norders +1 "));
         } finally {
             watch.destroyForcibly().onExit().join();
@@ -278,7 +278,7 @@ class CommandLineIT {
             empty.start();
             SHELL.set("RAFT_CONFIG_NEW_URL", StoreMembers.urls(empty.replicas()));
             SHELL.run("raft-config set kept yes --app archive --force").success();
-            String page = block("operations.md", "Backup and restore", 0);
+            String page = block("how-to/operations.md", "Backup and restore", 0);
 
             assertThat(SHELL.run(AS_ADMIN + page).success()).contains("Saved revision", "Restored revision", " of orders");
 
@@ -295,8 +295,8 @@ class CommandLineIT {
     /** A block of the page about the store, after the lines that set up its terminal. */
     private static String onKubernetes(String heading, int index) {
         return KUBECTL
-                + block("store.md", "Reach its API", 1).replace("http://127.0.0.1:8090", StoreMembers.urls(STAGING.replicas()))
-                + block("store.md", heading, index);
+                + block("how-to/store.md", "Reach its API", 1).replace("http://127.0.0.1:8090", StoreMembers.urls(STAGING.replicas()))
+                + block("how-to/store.md", heading, index);
     }
 
     private static String block(String page, String heading, int index) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.it.Ports;
 
 /**
- * Two applications with one configuration, as {@code docs/followers.md} describes it: the shop is a StatefulSet of three, and
+ * Two applications with one configuration, as {@code docs/how-to/followers.md} describes it: the shop is a StatefulSet of three, and
  * the orders are a Deployment that is scaled. Real processes take the place of pods.
  */
 @EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
@@ -52,7 +52,7 @@ class DeploymentIT {
             Api.write(shop.get(0), "shop.discount-percent", "10");
 
             // when two pods of the orders are started with a token, then they are ready, and read both
-            Map<String, String> environment = Manifests.documented(DOCS.resolve("followers.md"), token(pods.secret()));
+            Map<String, String> environment = Manifests.documented(DOCS.resolve("how-to/followers.md"), token(pods.secret()));
             environment.replaceAll((name, value) -> value.replace(PORT, port));
             scale(FEW, environment, pods.jvmOptions());
             awaitAll(shop, "Your orders, 10 % off");
@@ -93,7 +93,7 @@ class DeploymentIT {
 
     /** With the command of the documentation, where the shop was built. */
     private static String token(String secret) throws IOException, InterruptedException {
-        String command = Files.readString(DOCS.resolve("security.md")).lines()
+        String command = Files.readString(DOCS.resolve("how-to/security.md")).lines()
                 .filter(it -> it.startsWith("java -cp ") && it.endsWith(" token")).findFirst().orElseThrow();
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).redirectError(ProcessBuilder.Redirect.INHERIT)
                 .directory(ThreeReplicas.jar().resolve("../..").toAbsolutePath().normalize().toFile());

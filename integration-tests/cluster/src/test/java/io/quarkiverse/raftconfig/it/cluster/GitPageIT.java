@@ -23,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.it.cluster.Shell.Run;
 
 /**
- * The commands of {@code docs/git.md}, with a Git repository. Staging has three members, and production one. Needs {@code git}.
+ * The commands of {@code docs/how-to/git.md}, with a Git repository. Staging has three members, and production one. Needs {@code git}.
  */
 @Tag("processes")
 class GitPageIT {
-    private static final Path PAGE = Path.of("..", "..", "docs", "git.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "how-to/git.md");
     private static final String API = "/raft-config/v1";
     private static final List<Cluster> CLUSTERS = Stream.of("staging", "production").map(
             it -> Cluster.of(ThreeReplicas.app(), ThreeReplicas.directory(GitPageIT.class).resolve(it), LongLimits.JVM,

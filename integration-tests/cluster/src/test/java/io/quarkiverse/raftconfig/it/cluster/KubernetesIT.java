@@ -30,7 +30,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 /** The manifests on a real Kubernetes: those of {@code k8s/}, and the one that {@code quarkus-kubernetes} generates. */
 @EnabledIfSystemProperty(named = "kubernetes.directory", matches = ".+", disabledReason = "runs in the stage kubernetes")
 class KubernetesIT {
-    private static final Path OPERATIONS = Manifests.DIRECTORY.resolveSibling("docs/operations.md");
+    private static final Path OPERATIONS = Manifests.DIRECTORY.resolveSibling("docs/how-to/operations.md");
     private static final Duration STOP_MAX = Duration.ofSeconds(20);
     private static final Duration OUTAGE = Duration.ofMinutes(2);
     private static final String FLYWAY_JOB = "job/shop-flyway-init";
@@ -168,7 +168,7 @@ class KubernetesIT {
         writes.assertNothingLost(shop::written);
     }
 
-    /** The table "What works during an outage" of docs/kubernetes.md. */
+    /** The table "What works during an outage" of docs/how-to/kubernetes.md. */
     @Test
     void servicesOutlastTheStore() {
         // given followers of three kinds
@@ -235,10 +235,10 @@ class KubernetesIT {
         }
     }
 
-    /** "Restart for new values" of docs/kubernetes.md. */
+    /** "Restart for new values" of docs/how-to/kubernetes.md. */
     @Test
     void onlyThePodsWithOldValuesAreRestarted() throws IOException {
-        String commands = Files.readString(OPERATIONS.resolveSibling("kubernetes.md"))
+        String commands = Files.readString(OPERATIONS.resolveSibling("how-to/kubernetes.md"))
                 .replaceFirst("(?s).*## Restart for new values.*?```shell\n(.*?)```.*", "$1");
 
         // given a new value that needs a restart, and a member that is down

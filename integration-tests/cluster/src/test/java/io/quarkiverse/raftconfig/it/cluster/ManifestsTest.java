@@ -92,7 +92,7 @@ class ManifestsTest {
 
         // then a pod can't start without the first, and the documented command creates it
         assertThat(secret.getOptional()).isNull();
-        assertThat(Files.readString(Manifests.DIRECTORY.resolveSibling("docs/kubernetes.md")))
+        assertThat(Files.readString(Manifests.DIRECTORY.resolveSibling("docs/how-to/kubernetes.md")))
                 .contains("kubectl create secret generic " + secret.getName() + " --from-literal=" + secret.getKey() + "=");
         assertThat(previous.getName()).isEqualTo(secret.getName());
         assertThat(previous.getOptional()).isTrue();
@@ -184,7 +184,7 @@ class ManifestsTest {
         assertThat(context.getFsGroupChangePolicy()).isEqualTo("Always");
 
         // and the pod that recovers a replica, in the documentation, is the same user
-        assertThat(Files.readString(Manifests.DIRECTORY.resolveSibling("docs/operations.md")))
+        assertThat(Files.readString(Manifests.DIRECTORY.resolveSibling("docs/how-to/operations.md")))
                 .contains("runAsUser: 1001, runAsGroup: 0, fsGroup: 1001,");
     }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("processes")
 @ClusterTest
 class OfflineToolIT {
-    private static final Path GUIDE = Path.of("..", "..", "docs", "operations.md");
+    private static final Path GUIDE = Path.of("..", "..", "docs", "how-to/operations.md");
     private static final String DIRECTORY = "data/raft-config";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -31,11 +31,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 import io.quarkiverse.raftconfig.it.Ports;
 
-/** Applications without this extension, with the code and the settings of {@code docs/other-applications.md}. */
+/** Applications without this extension, with the code and the settings of {@code docs/how-to/other-applications.md}. */
 @EnabledIfSystemProperty(named = "cluster.spring-boot", matches = ".+", disabledReason = "runs in the stage other-applications")
 @ExtendWith(RelayedReplicas.class)
 class OtherApplicationsIT {
-    private static final Path PAGE = Path.of("..", "..", "docs", "other-applications.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "how-to/other-applications.md");
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SPRING = "/raft-config/v1/spring-strict";

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The commands and settings of {@code docs/store.md}. */
+/** The commands and settings of {@code docs/how-to/store.md}. */
 final class StorePage {
     static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Pattern BLOCK = Pattern.compile("```\\w+\n(.*?)```", Pattern.DOTALL);
@@ -17,7 +17,7 @@ final class StorePage {
 
     /** The blocks of code from this heading on. */
     static List<String> blocks(String heading) {
-        return blocks("store.md", heading);
+        return blocks("how-to/store.md", heading);
     }
 
     /** The same in another page. */

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.it.Ports;
 
-/** "On your laptop" of {@code docs/store.md}, with the shop as the service. */
+/** "On your laptop" of {@code docs/how-to/store.md}, with the shop as the service. */
 @Tag("processes")
 class StoreRunIT {
     private final List<Process> stores = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 import org.junit.jupiter.api.Test;
 
-/** The application orders is packaged as docs/followers.md says, as a jar or with {@code -Dnative} as an executable. */
+/** The application orders is packaged as docs/how-to/followers.md says, as a jar or with {@code -Dnative} as an executable. */
 class WithoutMapDbIT {
     private static final Path APP = Path.of(ThreeReplicas.required("cluster.orders"));
 

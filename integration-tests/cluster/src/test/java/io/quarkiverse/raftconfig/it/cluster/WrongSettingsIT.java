@@ -24,7 +24,7 @@ class WrongSettingsIT {
     private static final String SETTING = SharedStore.SETTING;
     private static final int COUNT = Integer.getInteger("cluster.settings", 50);
     private static final List<String> WRONG_VALUES = List.of("-1", "0", "no such thing", "99999999999");
-    /** "What no check can know" in {@code docs/checks.md} has the kind of each. */
+    /** "What no check can know" in {@code docs/reference/checks.md} has the kind of each. */
     private static final Set<String> NOT_CHECKED = Set.of(
             // Of the right type, but outside of a range that only the library knows.
             "quarkus.vertx.event-loops-pool-size=-1", "quarkus.vertx.resolver.host-refresh-period=-1",

@@ -30,7 +30,7 @@ import com.microsoft.playwright.options.RequestOptions;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
-/** A reader has done what {@code docs/keycloak.md} says. */
+/** A reader has done what {@code docs/how-to/keycloak.md} says. */
 class KeycloakIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String PROPERTIES = "/raft-config/v1/properties/";

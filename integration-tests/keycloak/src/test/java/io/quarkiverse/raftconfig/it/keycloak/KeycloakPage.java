@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The settings that {@code docs/keycloak.md} recommends. */
+/** The settings that {@code docs/how-to/keycloak.md} recommends. */
 final class KeycloakPage {
     private static final Path DOCS = Path.of("../../docs").toAbsolutePath().normalize();
 
@@ -22,7 +22,7 @@ final class KeycloakPage {
 
     /** The first block of a language below a heading. */
     static String block(String heading, String language) {
-        return block("keycloak.md", heading, language);
+        return block("how-to/keycloak.md", heading, language);
     }
 
     /** The same in another page. */

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 import org.junit.jupiter.api.Test;
 
-/** The settings in {@code docs/keycloak.md} are those of this application, which {@link KeycloakIT} starts. */
+/** The settings in {@code docs/how-to/keycloak.md} are those of this application, which {@link KeycloakIT} starts. */
 class KeycloakPageTest {
     @Test
     void thePageHasTheSettingsOfThisApplication() throws IOException {

@@ -10,18 +10,18 @@ import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Test;
 
-/** The settings in {@code docs/security.md} and the login of the guide are those of this application. */
+/** The settings in {@code docs/how-to/security.md} and the login of the guide are those of this application. */
 class SecurityPageTest {
     @Test
     void thePageHasTheSettingsOfThisApplication() throws IOException {
-        String page = Files.readString(Path.of("../../docs/security.md"));
+        String page = Files.readString(Path.of("../../docs/how-to/security.md"));
         int start = page.indexOf("## Who may use the HTTP API\n");
         int end = page.indexOf("\n## ", start);
         String section = page.substring(start, end < 0 ? page.length() : end);
 
         List<String> shown = Pattern.compile("```properties\n(.*?)```", Pattern.DOTALL).matcher(section).results()
                 .flatMap(it -> it.group(1).lines()).toList();
-        List<String> login = Files.readString(Path.of("../../docs/guide.md"))
+        List<String> login = Files.readString(Path.of("../../docs/tutorials/embed-the-store.md"))
                 .replaceFirst("(?s).*# The login.\n(.*?)```.*", "$1")
                 .lines().toList();
 

@@ -1,2 +1,2 @@
-/** An application of Spring Boot, with the class that {@code docs/other-applications.md} shows. */
+/** An application of Spring Boot, with the class that {@code docs/how-to/other-applications.md} shows. */
 package io.quarkiverse.raftconfig.it.spring;

@@ -25,7 +25,7 @@ import org.eclipse.microprofile.openapi.models.responses.APIResponse;
 import org.eclipse.microprofile.openapi.models.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Writes {@code docs/http-api.md} from the OpenAPI document. */
+/** Writes {@code docs/reference/http-api.md} from the OpenAPI document. */
 final class HttpApiPage {
     private static final String OURS = "RaftConfig";
     private static final String HEAD = """

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 
 import org.junit.jupiter.api.Test;
 
-/** Checks that {@code docs/http-api.md} is current. {@code -Draft.http-api=write} generates it. */
+/** Checks that {@code docs/reference/http-api.md} is current. {@code -Draft.http-api=write} generates it. */
 class HttpApiPageTest {
-    private static final Path PAGE = Path.of("../../docs/http-api.md");
+    private static final Path PAGE = Path.of("../../docs/reference/http-api.md");
     private static final boolean WRITE = "write".equals(System.getProperty("raft.http-api"));
 
     @Test

@@ -31,7 +31,7 @@ import io.restassured.RestAssured;
  */
 class GuideTest {
     private static final Path DOCS = Path.of("../../docs");
-    private static final List<String> PAGES = List.of("guide.md", "http.md", "files.md", "plans.md");
+    private static final List<String> PAGES = List.of("tutorials/embed-the-store.md", "how-to/http.md", "how-to/files.md", "how-to/plans.md");
     private static final Path SHOP = Path.of("src/test/java/io/quarkiverse/raftconfig/rest/docs/SaleResource.java");
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final String ANYTHING = "…";
@@ -96,7 +96,7 @@ class GuideTest {
     @Test
     void troubleshootingExplainsEachProblem() throws IOException {
         Set<String> explained = first(page("troubleshooting.md"), "[|,] \\d{3} `([a-z-]+)`");
-        assertThat(explained).isEqualTo(first(page("http-api.md"), "(?m)^\\| \\d+ \\| `([a-z-]+)` \\|"));
+        assertThat(explained).isEqualTo(first(page("reference/http-api.md"), "(?m)^\\| \\d+ \\| `([a-z-]+)` \\|"));
     }
 
     /** Replaces values that the guide shows as "…". */

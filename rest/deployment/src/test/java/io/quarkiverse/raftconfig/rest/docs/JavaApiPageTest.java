@@ -25,10 +25,10 @@ import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkus.test.QuarkusUnitTest;
 
-/** Runs the code of docs/java-api.md. */
+/** Runs the code of docs/how-to/java-api.md. */
 @Tag("applications")
 class JavaApiPageTest {
-    private static final Path PAGE = Path.of("../../docs/java-api.md");
+    private static final Path PAGE = Path.of("../../docs/how-to/java-api.md");
     private static final Path SOURCES = Path.of("src/test/java/io/quarkiverse/raftconfig/rest/docs");
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 

@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
 import io.smallrye.mutiny.Uni;
 
-/** The examples of docs/java-api.md. {@link JavaApiPageTest} runs them. */
+/** The examples of docs/how-to/java-api.md. {@link JavaApiPageTest} runs them. */
 @Singleton
 public class StoreExamples {
     final Queue<String> seen = new ConcurrentLinkedQueue<>();
