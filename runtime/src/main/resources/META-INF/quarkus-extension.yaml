@@ -2,7 +2,7 @@
 name: "Raft Config - Core"
 description: "Configuration on which the replicas of your application agree, without an HTTP API"
 metadata:
-  guide: "https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/tutorials/embed-the-store.md"
+  guide: "https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/how-to/embed.md"
   icon-url: "https://raw.githubusercontent.com/quarkiverse/quarkus-raft-config/main/docs/icon.svg"
   keywords:
     - "config"

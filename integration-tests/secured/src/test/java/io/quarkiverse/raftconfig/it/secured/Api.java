@@ -60,7 +60,7 @@ final class Api {
 
     /** The {@code Authorization} header of a user in application.properties. */
     static String basic(String user) {
-        // Alice has the password that docs/tutorials/embed-the-store.md gives her in tests.
+        // Alice has the password that docs/how-to/embed.md gives her in tests.
         String password = user.equals("alice") ? "alice" : "of " + user;
         return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
     }

@@ -21,7 +21,7 @@ class SecurityPageTest {
 
         List<String> shown = Pattern.compile("```properties\n(.*?)```", Pattern.DOTALL).matcher(section).results()
                 .flatMap(it -> it.group(1).lines()).toList();
-        List<String> login = Files.readString(Path.of("../../docs/tutorials/embed-the-store.md"))
+        List<String> login = Files.readString(Path.of("../../docs/how-to/embed.md"))
                 .replaceFirst("(?s).*# The login.\n(.*?)```.*", "$1")
                 .lines().toList();
 

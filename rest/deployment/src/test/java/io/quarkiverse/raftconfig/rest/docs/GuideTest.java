@@ -31,7 +31,7 @@ import io.restassured.RestAssured;
  */
 class GuideTest {
     private static final Path DOCS = Path.of("../../docs");
-    private static final List<String> PAGES = List.of("tutorials/embed-the-store.md", "how-to/http.md", "how-to/files.md", "how-to/plans.md");
+    private static final List<String> PAGES = List.of("how-to/embed.md", "how-to/http.md", "how-to/files.md", "how-to/plans.md");
     private static final Path SHOP = Path.of("src/test/java/io/quarkiverse/raftconfig/rest/docs/SaleResource.java");
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final String ANYTHING = "…";
