@@ -15,6 +15,8 @@
         <!-- Keycloak is only downloaded and started with -Pkeycloak. Without it, the settings are compared with the page. -->
         <skipITs>true</skipITs>
         <skipPackaging>true</skipPackaging>
+        <!-- The directory with the command. cli/target has the executable of a native build. -->
+        <keycloak.cli>${project.basedir}/../../cli</keycloak.cli>
         <test.log-manager>java.util.logging.LogManager</test.log-manager>
         <!-- ShopTest has a tag, but Quarkus builds its application before JUnit reads the tags. -->
         <surefire.excludes>**/ShopTest.java</surefire.excludes>
@@ -73,6 +75,7 @@
                         <keycloak.app>${project.build.directory}/quarkus-app/quarkus-run.jar</keycloak.app>
                         <keycloak.store>${project.basedir}/../../store/target/quarkus-app/quarkus-run.jar</keycloak.store>
                         <keycloak.service>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</keycloak.service>
+                        <keycloak.cli>${keycloak.cli}</keycloak.cli>
                         <keycloak.home>${project.build.directory}/keycloak-${keycloak.version}</keycloak.home>
                     </systemPropertyVariables>
                 </configuration>

@@ -28,8 +28,8 @@ class SettingsPageTest {
     private static final Path GENERATED = Path.of("target").resolve(NAME);
     private static final Pattern SETTING = Pattern.compile("(?m)(?<=<td>\n\n)(?:\\S+ )?`quarkus\\.raft-config\\.(\\S+)`$");
     private static final Pattern NO_MENTION = Pattern.compile("(?ms)^ *```.*?^ *```|^#[^\n]*|\\[[^\\]]*\\]\\([^)]*\\)");
-    private static final Set<String> NOT_FOR_USERS = Set.of("reference/http-api.md", "contributing/architecture.md", "contributing/raft.md", "contributing/testing.md",
-            "formats.md");
+    private static final Set<String> NOT_FOR_USERS = Set.of("adr", "contributing", "formats.md");
+    private static final Set<String> GENERATED_PAGES = Set.of(NAME, "reference/http-api.md", "reference/command.md");
     /** These words are also parameters, fields or values of the HTTP API. */
     private static final Set<String> AMBIGUOUS = Set.of("application", "enabled", "live", "open");
 
@@ -58,7 +58,7 @@ class SettingsPageTest {
             String text = Files.readString(page);
             String prose = NO_MENTION.matcher(text).replaceAll("");
             settings.stream().filter(it -> mention(it).matcher(prose).find())
-                    .map(it -> NAME + "#" + anchor(it) + ")").filter(link -> !text.contains(link))
+                    .map(it -> Path.of(NAME).getFileName() + "#" + anchor(it) + ")").filter(link -> !text.contains(link))
                     .forEach(link -> missing.add(page + " needs a link to (" + link));
         }
 
@@ -83,10 +83,11 @@ class SettingsPageTest {
     }
 
     private static List<Path> pagesForUsers() throws IOException {
-        try (Stream<Path> docs = Files.list(DOCS)) {
-            return Stream.concat(Stream.of(DOCS.resolveSibling("README.md")), docs.sorted())
-                    .filter(it -> it.toString().endsWith(".md") && !NOT_FOR_USERS.contains(it.getFileName().toString()))
-                    .toList();
+        try (Stream<Path> docs = Files.walk(DOCS)) {
+            Stream<Path> written = docs.filter(it -> it.toString().endsWith(".md")
+                    && !NOT_FOR_USERS.contains(DOCS.relativize(it).getName(0).toString())
+                    && GENERATED_PAGES.stream().noneMatch(it::endsWith));
+            return Stream.concat(Stream.of(DOCS.resolveSibling("README.md")), written.sorted()).toList();
         }
     }
 }

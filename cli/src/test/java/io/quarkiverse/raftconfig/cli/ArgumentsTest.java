@@ -51,8 +51,8 @@ class ArgumentsTest {
     }
 
     @Test
-    void aSecretComesFromAPipeWithoutItsLastLineBreakOrFromAHiddenPrompt() {
-        user.input = "two\nlines\n\n";
+    void aSecretComesFromAPipeOrFromAHiddenPrompt() {
+        user.input = "two\nlines\n";
         user.run("set", "x", "--secret").success();
         user.typed.add("typed");
         user.run("set", "x", "--secret").success();
@@ -76,6 +76,11 @@ class ArgumentsTest {
             set x canary --secret                 | Leave out VALUE
             set x --secret                        | Standard input is empty
             set x                                 | The value is missing
+            set x=canary                          | Put a space between
+            set x=canary --secret                 | Put a space between
+            delete x                              | Did you mean unset?
+            rm x                                  | Did you mean unset?
+            get x --effective                     | --app orders
             set x two canary                      | Too many arguments
             set x 1 --password=canary             | Unknown option --password.
             set x 1 -pcanary                      | Unknown option.
@@ -106,9 +111,16 @@ class ArgumentsTest {
         String completion = user.run("completion").success();
 
         assertThat(commands).hasSizeGreaterThan(15).allSatisfy(command -> {
-            assertThat(user.run(command, "--help").success()).startsWith("Usage: raft-config " + command).contains("--app");
+            assertThat(user.run(command, "--help").success()).contains("--app")
+                    .containsPattern("^Examples:\n(  .*raft-config " + command + ".*\n){2}\nUsage: raft-config " + command);
             assertThat(completion).contains("_picocli_raft-config_" + command);
         });
+    }
+
+    @Test
+    void theOptionsForRareCasesComeLast() {
+        assertThat(user.run("set", "--help").success()).containsSubsequence("Options:", "--for", "--trial",
+                "Options for rare cases:", "--unjudged");
     }
 
     @Test

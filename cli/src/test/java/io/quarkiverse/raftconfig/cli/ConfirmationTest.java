@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,8 +30,13 @@ class ConfirmationTest {
         return json("{'revision':9,'changes':[{'name':'x','type':'UPDATE','old':'" + old + "','value':'1'}]}");
     }
 
+    @BeforeEach
+    void nameTheStore() {
+        store.at("/status", json("{'storeName':'production'}"));
+    }
+
     private List<FakeStore.Received> writes() {
-        return store.requests().stream().filter(it -> it.method().equals("POST") && !it.target().contains("dryRun")).toList();
+        return store.writes();
     }
 
     @ParameterizedTest
@@ -39,7 +45,7 @@ class ConfirmationTest {
         store.answer(revision(5), change("0"));
         user.input = answer;
 
-        assertThat(user.run("rollback", "3").failure(1)).contains("~ x: \"0\" -> \"1\"", "[y/N]", message);
+        assertThat(user.run("rollback", "3").failure(1)).contains("~ x: \"0\" -> \"1\"", "in production (127.0.0.1:", "[y/N]", message);
 
         assertThat(writes()).isEmpty();
     }
@@ -49,7 +55,7 @@ class ConfirmationTest {
         store.answer(revision(5), change("0"), problem(412, "revision-mismatch"), revision(6), change("0"));
         user.input = "y\n";
 
-        assertThat(user.run("rollback", "3", "--timeout", "60s").success()).startsWith("Revision 9: 1 change.");
+        assertThat(user.run("rollback", "3", "--timeout", "60s").success()).isEqualTo("Revision 9: 1 change, shared by all applications.\n");
 
         assertThat(writes()).extracting(it -> it.header("If-Match")).containsExactly("\"5\"", "\"6\"");
         assertThat(writes()).extracting(it -> it.header("Idempotency-Key")).doesNotHaveDuplicates();
@@ -63,6 +69,29 @@ class ConfirmationTest {
         assertThat(user.run("rollback", "3", "--timeout", "60s").failure(1)).contains("~ x: \"fixed\" -> \"1\"");
 
         assertThat(writes()).hasSize(1);
+    }
+
+    @Test
+    void asksAtTheKeyboardIfTheFileIsStandardInput() {
+        store.answer(revision(5), change("0"));
+        user.input = "y\n";
+        assertThat(user.run("apply", "-").failure(1)).contains("add --yes");
+
+        store.answer(revision(5), change("0"));
+        user.typed.add("y");
+        user.run("apply", "-").success();
+
+        assertThat(writes()).singleElement().matches(it -> it.body().equals("y\n") && it.target().contains("standard-input"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({ ".env,true", "prod.env,true", ".env.local,true", ".env.yaml,false", "env.properties,false" })
+    void knowsAFileOfVariablesByItsName(String name, boolean isEnv, @TempDir Path directory) throws IOException {
+        store.answer(change("0"));
+
+        user.run("apply", Files.writeString(directory.resolve(name), "A=1").toString(), "--dry-run").success();
+
+        assertThat(store.requests().get(0).target().contains("format=env")).isEqualTo(isEnv);
     }
 
     @Test

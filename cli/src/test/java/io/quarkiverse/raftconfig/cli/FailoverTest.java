@@ -31,7 +31,7 @@ class FailoverTest {
         a.answer(lost());
         b.answer(json(FakeStore.WRITTEN));
 
-        assertThat(user.run("set", "x", "1").success()).startsWith("Revision 7: 1 change.");
+        assertThat(user.run("set", "x", "1").success()).startsWith("Revision 7: + x");
 
         assertThat(a.requests()).hasSize(1);
         assertThat(b.requests().get(0).header("Idempotency-Key")).isNotEmpty()
@@ -97,8 +97,8 @@ class FailoverTest {
         assertThat(user.run(command.split(" ")).failure(4))
                 .containsPattern("To check, run: raft-config (token list|proposals)");
 
-        assertThat(a.requests()).hasSize(1);
-        assertThat(b.requests()).isEmpty();
+        assertThat(a.writes()).hasSize(1);
+        assertThat(b.writes()).isEmpty();
     }
 
     @Test

@@ -6,8 +6,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -24,6 +26,7 @@ final class FakeStore implements AutoCloseable {
 
     private final HttpServer server;
     private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+    private final Map<String, Answer> byPath = new ConcurrentHashMap<>();
     private final List<Received> requests = new CopyOnWriteArrayList<>();
 
     interface Answer {
@@ -61,7 +64,8 @@ final class FakeStore implements AutoCloseable {
                     exchange.getRequestURI().toString().replace("/raft-config/v1", ""), exchange.getRequestHeaders(),
                     new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
             exchange.getResponseHeaders().set("Raft-Config-Node", "a");
-            Objects.requireNonNull(answers.size() > 1 ? answers.poll() : answers.peek()).send(exchange);
+            Answer fixed = byPath.get(exchange.getRequestURI().getRawPath().replace("/raft-config/v1", ""));
+            Objects.requireNonNull(fixed != null ? fixed : answers.size() > 1 ? answers.poll() : answers.peek()).send(exchange);
         }
     }
 
@@ -69,6 +73,16 @@ final class FakeStore implements AutoCloseable {
     void answer(Answer... inOrder) {
         answers.clear();
         answers.addAll(List.of(inOrder));
+    }
+
+    /** Answers each request for {@code path} like this, outside of the order. */
+    void at(String path, Answer answer) {
+        byPath.put(path, answer);
+    }
+
+    /** The requests that may change something. */
+    List<Received> writes() {
+        return requests.stream().filter(it -> !it.method().equals("GET") && !it.target().contains("dryRun")).toList();
     }
 
     /** @param body with single quotes in place of double ones */

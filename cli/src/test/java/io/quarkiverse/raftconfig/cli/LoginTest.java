@@ -5,6 +5,7 @@ import static io.quarkiverse.raftconfig.cli.FakeStore.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stores come from a file, and credentials from variables or a prompt. */
 class LoginTest {
@@ -51,6 +54,44 @@ class LoginTest {
         assertThat(store.requests()).extracting(it -> it.header("Authorization")).containsExactly("Bearer all",
                 basic("ann:Xy$$42"));
         assertThat(store.requests().get(0).target()).startsWith("/properties/x?");
+    }
+
+    @Test
+    void thePasswordOfAScriptIsSentWithItsUser() {
+        store.answer(problem(401, "unauthorized"));
+        user.variables.putAll(Map.of("RAFT_CONFIG_USER", "pipeline", "RAFT_CONFIG_PASSWORD", "canary"));
+
+        User.Run run = user.run("set", "x", "1", "--json");
+
+        assertThat(store.requests().get(0).header("Authorization")).isEqualTo(basic("pipeline:canary"));
+        assertThat(run.failure(1)).contains("the password of pipeline").doesNotContain("canary");
+        assertThat(run.out()).startsWith("{\"type\":\"urn:raft-config:problem:unauthorized\"").contains("\"user\":\"pipeline\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "UTF-8", "UTF-16LE", "UTF-16BE" })
+    void readsAFileWithQuotesInTheEncodingOfItsMark(String encoding) throws IOException {
+        Files.writeString(file, "\uFEFF\r\ndefault = 'a'\r\n\r\na.url=\"" + store.url() + "\"\u00A0\r\n", Charset.forName(encoding));
+
+        assertThat(user.run("get", "x").success()).isEqualTo("1\n");
+    }
+
+    @Test
+    void namesTheFileThatItCannotRead() throws IOException {
+        Files.writeString(file, "default=a", StandardCharsets.UTF_16LE);
+        assertThat(user.run("get", "x").failure(2)).contains(file + " has an unknown encoding");
+
+        Files.writeString(file, "default=a\na.url=config.example.com");
+        assertThat(user.run("get", "x").failure(2)).contains("a.url in " + file, "https://");
+    }
+
+    @Test
+    void aTildeIsTheHomeDirectory() throws IOException {
+        Files.writeString(file, "eu-west.ca-file=~/ca.pem\n", StandardOpenOption.APPEND);
+        Path ca = Files.writeString(file.resolveSibling("ca.pem"), "");
+        user.variables.putAll(Map.of("HOME", String.valueOf(file.getParent()), "RAFT_CONFIG_STORES", "~/stores.properties"));
+
+        assertThat(user.run("get", "x").failure(2)).contains(ca + " has no valid certificates");
     }
 
     @Test

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.quarkiverse.raftconfig.cli.terminal.StreamKind;
+
 /** What the command prints can't control a terminal or the runner of a pipeline. */
 class OutputTest {
     /** In JSON: an escape sequence, one in a single character, a carriage return, and a change of direction. */
@@ -45,11 +47,32 @@ class OutputTest {
     }
 
     @Test
-    void aValueKeepsItsLinesAndJsonKeepsItsMeaning() {
+    void aTerminalGetsAValueEscapedAndJsonKeepsItsMeaning() {
         store.answer(with("P"));
+        user.outputKind = StreamKind.TERMINAL;
 
         assertThat(user.run("get", "x").success()).startsWith("a\\u001B[2J\\u009B1m\\u000Db").hasLineCount(2);
         assertThat(user.run("get", "x", "--json").success()).contains("\"a\\u001B[2J\\u009B1m\\rb\\u202E\\n").hasLineCount(1);
+    }
+
+    @Test
+    void aFileOrAPipeGetsTheExactValue() {
+        store.answer(json("{'value':'a\\r\\nb\\r\\n'}"), json("{'value':'a\\nb'}"), json("{'value':'a'}"));
+
+        assertThat(user.run("get", "x").success()).isEqualTo("a\r\nb\r\n");
+        assertThat(user.run("get", "x").success()).isEqualTo("a\nb");
+        assertThat(user.run("get", "x").success()).isEqualTo("a\n");
+    }
+
+    @Test
+    void lostOutputIsAnErrorUnlessTheReaderOfAPipeHasEnded() {
+        store.answer(json(FakeStore.WRITTEN));
+        user.readsUntil = "";
+        user.run("list", "--json").success();
+
+        user.outputKind = StreamKind.DEVICE;
+        assertThat(user.run("list", "--json").failure(2)).contains("The output is incomplete");
+        assertThat(user.run("set", "x", "1").failure(4)).contains("has accepted the request");
     }
 
     @Test
@@ -76,7 +99,7 @@ class OutputTest {
                                                                              {'application':'mail','value':'2','source':'b'}]}]}"""));
 
         assertThat(user.run("set", "x", "1").success()).isEqualTo("""
-                Revision 2: 2 changes.
+                Revision 2: 2 changes, shared by all applications.
 
                 Changed by others:
                 ! login is overridden by config/a in the deployment of shop
@@ -89,6 +112,7 @@ class OutputTest {
 
     @Test
     void aListHasAllPagesAlsoAfterAnEmptyOne() {
+        store.at("/plans", json("{}"));
         store.answer(json("{'properties':[{'name':'long.name','value':'1'}],'next':'p2'}"),
                 json("{'properties':[],'next':'p3'}"),
                 json("{'properties':[{'name':'y','value':null,'masked':true,'revision':3}]}"));
@@ -146,6 +170,6 @@ class OutputTest {
         String shown = "...\"" + "😀".repeat(40);
 
         assertThat(user.run("rollback", "1", "--dry-run").success())
-                .contains("~ x: " + shown + "😁\" -> " + shown + "😂\"\n");
+                .contains("~ x: " + shown + "😁\" -> " + shown + "😂\" (");
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** What {@code status} says about failed starts. */
+/** What {@code status} says about applications that don't start or run. */
 class StatusTest {
     private static final String START = "{'node':'orders-2','build':'a','revision':20,'outcome':'failed'}";
 
@@ -36,6 +36,15 @@ class StatusTest {
         assertThat(status(",'lastGood':{'revision':19,'build':'a','complete':false,'changes':[]}"))
                 .contains("Not all changes since revision 19").doesNotContain("No stored value");
         assertThat(status("")).contains("No good start is known").doesNotContain("No stored value");
+    }
+
+    @Test
+    void itListsApplicationsThatDoNotRunAndTokensThatAreInvalid() {
+        store.answer(json("{'nodeId':'a','role':'LEADER','leader':'a','storeName':'production'}"),
+                json("{'applications':[],'notRunning':['billing'],'invalidTokens':[{'id':'3fa9','application':'billing'}]}"));
+
+        assertThat(user.run("status").success()).startsWith("Store production (127.0.0.1:").containsPattern("\nbilling +none\n")
+                .contains("! billing: no instance can start with the token 3fa9");
     }
 
     private String status(String lastGood) {

@@ -26,7 +26,7 @@ public enum ReasonCode {
     /** The parts of the request can't be combined, or this node can't do what they ask for. */
     NOT_POSSIBLE("{text}"),
     /** The API has no route for the path. */
-    NO_SUCH_PATH("This API does not have this path"),
+    NO_SUCH_PATH("{text}"),
 
     // Names
     NAME_EMPTY("must not be empty"),

@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 record Connections(Duration timeout, @Nullable SSLSocketFactory tls, Map<String, String> environment) {
     private static final int CONNECT_MILLIS_MAX = 5_000;
 
+    static {
+        // By default, Java sends a proxy no password for a tunnel. It reads this before its first connection.
+        System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
+    }
+
     /** It is not connected yet. */
     HttpURLConnection open(URI target) throws IOException {
         HttpProxy proxy = HttpProxy.of(target, environment);

@@ -89,8 +89,6 @@ record HttpProxy(String variable, URI uri) {
                 .openConnection(new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(uri.getHost(), port())));
         String login = uri.getUserInfo();
         if (login != null && "https".equals(target.getScheme())) {
-            // By default, Java sends no password for a tunnel.
-            System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
             connection.setAuthenticator(new ProxyLogin(login));
         } else if (login != null) {
             connection.setRequestProperty("Proxy-Authorization",

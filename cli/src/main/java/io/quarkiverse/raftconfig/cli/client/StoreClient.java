@@ -60,13 +60,17 @@ public final class StoreClient {
         return status;
     }
 
-    /** For what only adds to a report. Returns {@link Json#MISSING} if the store does not answer with success. */
+    /** For what only adds to a report, so it is not repeated. Returns {@link Json#MISSING} unless it succeeds. */
     public Json tryToRead(Request request) {
-        try {
-            return send(request).json();
-        } catch (CommandFailure failure) {
-            return Json.MISSING;
+        for (int i = 0; i < addresses.size(); i++) {
+            try {
+                Response response = sendTo(addresses.get(current), request);
+                return response.isSuccess() ? response.json() : Json.MISSING;
+            } catch (IOException e) {
+                current = (current + 1) % addresses.size();
+            }
         }
+        return Json.MISSING;
     }
 
     /** The issuer and the client for {@code raft-config login}; missing if the store offers none. */

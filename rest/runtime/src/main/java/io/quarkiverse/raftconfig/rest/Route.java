@@ -77,10 +77,10 @@ record Route(String method, String prefix, Pattern path, Access access) {
         if (!allowed.isEmpty()) {
             return Problem.methodNotAllowed(allowed);
         }
-        CodedReason reason = ReasonCode.NO_SUCH_PATH.of();
-        Problem problem = Problem.notFound(reason.message()).because(reason);
         boolean named = path.startsWith("properties/") || path.startsWith("plans/");
-        return named ? problem.withHint("In the name of a property, encode / as %2F") : problem;
+        CodedReason reason = ReasonCode.NO_SUCH_PATH
+                .of("This API does not have this path" + (named ? ". In the name of a property, encode / as %2F" : ""));
+        return Problem.notFound(reason.message()).because(reason);
     }
 
 }

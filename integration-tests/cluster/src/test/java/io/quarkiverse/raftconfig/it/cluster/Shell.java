@@ -73,13 +73,18 @@ final class Shell {
     }
 
     Process start(String commands, Path output) throws IOException {
+        Process process = startWithInput(commands, output);
+        process.getOutputStream().close();
+        return process;
+    }
+
+    /** The caller writes and closes its standard input. */
+    Process startWithInput(String commands, Path output) throws IOException {
         ProcessBuilder builder = new ProcessBuilder("bash", "-ec", commands).directory(directory.toFile())
                 .redirectErrorStream(true).redirectOutput(output.toFile());
         // The settings of the user and of a surrounding repository must not apply.
-        builder.environment().keySet().removeIf(it -> it.matches("GIT_.*|RAFT_CONFIG_.*|XDG_CONFIG_HOME|JAVA_TOOL_OPTIONS"));
+        builder.environment().keySet().removeIf(it -> it.matches("GIT_.*|RAFT_CONFIG_.*|XDG_\\w+_HOME|JAVA_TOOL_OPTIONS"));
         builder.environment().putAll(variables);
-        Process process = Orphans.watch(builder.start());
-        process.getOutputStream().close();
-        return process;
+        return Orphans.watch(builder.start());
     }
 }

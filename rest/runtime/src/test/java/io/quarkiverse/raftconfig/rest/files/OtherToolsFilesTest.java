@@ -1,0 +1,85 @@
+package io.quarkiverse.raftconfig.rest.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.quarkiverse.raftconfig.reason.CodedReason;
+
+/** The files that people have from other tools: {@code .env} files, manifests, and the output of other stores. */
+class OtherToolsFilesTest {
+    private static final long LIMIT = 1 << 20;
+
+    @ParameterizedTest
+    @ValueSource(strings = { "A=b c", "export A=b c\r\n", "\n  A = b c  \r\r", "A=\"b c\" # why", "A='b c'", "# A=1\nA=b c\t# why",
+            "A=1\nA=b c", "A=b c\u00A0" })
+    void allFormsOfAVariableAreTheSame(String text) {
+        FileValueCollector file = FileFormat.ENV.read(text, LIMIT);
+
+        assertThat(file.byName()).isEqualTo(Map.of("A", "b c"));
+        assertThat(file.variables()).containsExactly("A");
+    }
+
+    @Test
+    void onlyDoubleQuotesHaveEscapes() {
+        FileValueCollector file = FileFormat.ENV.read("""
+                A=#1$x#y\\n=
+                B='one\\n
+                two'
+                C="\\"1\\"\\n\\$\\d"
+                D= # empty
+                e.f=
+                """, LIMIT);
+
+        assertThat(file.byName())
+                .isEqualTo(Map.of("A", "#1$x#y\\n=", "B", "one\\n\ntwo", "C", "\"1\"\n$\\d", "D", "", "e.f", ""));
+        assertThat(file.variables()).doesNotContain("e.f");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "canary", "B: canary", "B=\"canary", "B='can'ary", "B=\u201ccanary\u201d" })
+    void anInvalidLineIsNamedButNotQuoted(String line) {
+        assertThatThrownBy(() -> FileFormat.ENV.read("A=1\r\n" + line + "\r\n", LIMIT)).hasMessageContaining("line 2")
+                .message().doesNotContain("canary");
+    }
+
+    @Test
+    void exportsAreNoProperties() {
+        assertThatThrownBy(() -> FileFormat.PROPERTIES.rejectOthers("a=1\nexport PASSWORD=canary"))
+                .hasMessageContaining("format=env");
+    }
+
+    @Test
+    void aManifestNamesItsOtherObjects() {
+        FileValueCollector file = FileFormat.YAML.read("""
+                {apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {STALL_SEATS: "9", size: "1", .env: "export B_C=2"}}
+                ---
+                {apiVersion: apps/v1, kind: Deployment, metadata: {name: orders}}
+                """, LIMIT);
+
+        assertThat(file.byName()).isEqualTo(Map.of("STALL_SEATS", "9", "size", "1", "B_C", "2"));
+        assertThat(file.variables()).containsExactly("B_C", "STALL_SEATS");
+        assertThat(file.otherObjects()).singleElement().extracting(CodedReason::message).asString()
+                .startsWith("has the Deployment orders in document 2.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            AWS Parameter Store | {"Parameters": [{"Name": "/a/b", "Type": "SecureString", "Value": "canary"}]}
+            AWS Parameter Store | {"Parameter": {"Name": "/a/b", "Type": "SecureString", "Value": "canary"}}
+            AWS Secrets Manager | {"ARN": "arn:aws", "Name": "a", "SecretString": "canary"}
+            Vault               | {"request_id": "1", "lease_duration": 0, "data": {"data": {"a": "canary"}}}
+            Vault               | {"data": {"a": "canary"}, "metadata": {"created_time": "2026", "destroyed": false}}
+            """)
+    void theOutputOfAnotherStoreIsRejected(String store, String text) {
+        assertThatThrownBy(
+                () -> NonConfigFileDetector.rejectValues(FileFormat.JSON.read(text, LIMIT).byName(), text, FileFormat.JSON, false))
+                .hasMessageContaining("is a response of " + store).message().doesNotContain("canary");
+    }
+}
