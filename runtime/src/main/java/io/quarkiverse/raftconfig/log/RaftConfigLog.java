@@ -258,8 +258,8 @@ public interface RaftConfigLog extends BasicLogger {
     void started(String nodeId, String directory, long revision, int voters);
 
     @LogMessage(level = Logger.Level.INFO)
-    @Message(id = 1207, value = "Node %s has started and follows a cluster. Revision: %d. %s.")
-    void follows(String nodeId, long revision, String application);
+    @Message(id = 1207, value = "Connected to the store at %s, revision %d. %s. Node: %s.")
+    void connectedToStore(String addresses, long revision, String application, String nodeId);
 
     @LogMessage(level = Logger.Level.INFO)
     @Message(id = 1243, value = "Node %s starts with its last known values, of revision %d. No member has confirmed them yet.")
@@ -271,7 +271,7 @@ public interface RaftConfigLog extends BasicLogger {
     void storeLost(String nodeId, String reason, long revision);
 
     @LogMessage(level = Logger.Level.INFO)
-    @Message(id = 1245, value = "Node %s follows the store again. Revision: %d.")
+    @Message(id = 1245, value = "Node %s is connected to the store again. Revision: %d.")
     void storeIsBack(String nodeId, long revision);
 
     @LogMessage(level = Logger.Level.WARN)

@@ -154,7 +154,7 @@ final class NodeStart {
         if (node.status().hasState() && !connected.isDone()) {
             RaftConfigLog.LOG.startsUnconfirmed(name.value(), node.status().revision());
         }
-        var unused = connected.thenRun(() -> node.onNotifier(() -> logFollowing(node)));
+        var unused = connected.thenRun(() -> node.onNotifier(() -> logConnected(node)));
         return node;
     }
 
@@ -165,12 +165,13 @@ final class NodeStart {
                 Long.MAX_VALUE);
     }
 
-    private void logFollowing(EmbeddedNode node) {
+    private void logConnected(EmbeddedNode node) {
         ClientVisibleState state = node.node().state().visible();
-        RaftConfigLog.LOG.follows(node.id(), state.revision(), settings.application()
+        String application = settings.application()
                 .map(name -> "Application: " + name + ". Own properties: "
                         + state.table().below(ParsedName.withProfile(name, "")).properties().size())
-                .orElse("The application has no name (" + key("application") + ")"));
+                .orElse("The application has no name (" + key("application") + ")");
+        RaftConfigLog.LOG.connectedToStore(String.join(", ", settings.follow()), state.revision(), application, node.id());
     }
 
     private StartedNode<RaftNode> begin(DataDirectory directory) {

@@ -54,13 +54,15 @@ class FollowerLogTest {
         // given a follower with two own properties
         EmbeddedNode store = startStore("first", SECRET, "%orders.a", "%orders.b", "%billing.a");
         follow(Map.of("application", "orders"));
-        awaitLine("RAFTCFG01207", "Application: orders. Own properties: 2.");
+        awaitLine("RAFTCFG01207", "Connected to the store at 127.0.0.1:" + port + ", revision 1.",
+                "Application: orders. Own properties: 2.");
 
         // when the store stops and comes back
         stop(store);
         awaitLine("RAFTCFG01244", "it accepts no connection", "revision 1");
         store = startStore("first", SECRET);
         awaitLine("RAFTCFG01245", "again");
+        assertThat(lines("RAFTCFG01207")).hasSize(1);
 
         // when it gets another secret
         stop(store);
@@ -89,7 +91,7 @@ class FollowerLogTest {
         awaitLine("RAFTCFG01243", "revision 1");
         assertThat(lines("RAFTCFG01207")).isEmpty();
         startStore("first", SECRET);
-        awaitLine("RAFTCFG01207", "Revision: 1");
+        awaitLine("RAFTCFG01207", "revision 1");
     }
 
     @Test
