@@ -140,7 +140,7 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
         int replicas = spec.getReplicas();
         if (replicas > 0 && replicas < founders.orElse(0)) {
             throw workload.cannotKeep("it has " + replicas + " replicas, but " + key("discovery.replicas") + " is "
-                    + founders.orElseThrow() + ", so they would never found a cluster", "Raise the first or lower the second");
+                    + founders.orElseThrow() + ", so they would never form a cluster", "Raise the first or lower the second");
         }
         settings.setDefault("discovery.replicas", String.valueOf(replicas == 0 ? usual : Math.min(replicas, usual)));
     }

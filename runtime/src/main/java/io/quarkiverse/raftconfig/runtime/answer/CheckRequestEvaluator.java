@@ -46,10 +46,11 @@ public record CheckRequestEvaluator(CheckRequest checkRequest, LocalValueChecks 
         boolean hasName,
         boolean showsDeployed, List<String> live) {
 
-    private static final String PROTECTED = "is protected there. A setting of Quarkus must be in its schema, which needs "
-            + "quarkus.raft-config.live. Neither names.protected nor a security setting may have the name";
-    private static final String NOT_OPENED = "is not an opened setting there. Check the name, or add its prefix to "
-            + "quarkus.raft-config.open and build the application again";
+    private static final String PROTECTED = "is protected, so the application does not read it from the store. A setting of "
+            + "Quarkus needs a build with quarkus.raft-config.live. Security settings and the names in "
+            + "quarkus.raft-config.names.protected are always protected";
+    private static final String NOT_OPENED = "is a setting that the application does not read from the store. Check the name. "
+            + "If it is right, add its prefix to quarkus.raft-config.open and build the application again";
 
     /** By types and constraints. The placeholder of a secret may have a problem too. */
     public List<CodedViolation> problemsOfValues(DecryptedState state) {

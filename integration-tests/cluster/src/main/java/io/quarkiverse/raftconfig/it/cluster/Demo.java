@@ -152,7 +152,7 @@ public final class Demo {
     }
 
     private void found() {
-        title("1  Three replicas of the shop found a cluster, and the service orders follows it");
+        title("1  Three replicas of the shop form a cluster, and the service orders follows it");
         long start = System.nanoTime();
         cluster.replicas().forEach(Replica::start);
         orders.forEach(Replica::start);

@@ -30,7 +30,7 @@ class DemoIT {
         // then its output describes every step
         assertThat(run.exit).as(run.transcript).isZero();
         assertThat(run.transcript).containsSubsequence(
-                "1  Three replicas of the shop found a cluster", "leader", "orders-2", "no disk",
+                "1  Three replicas of the shop form a cluster", "leader", "orders-2", "no disk",
                 "2  A change", "two cups cost 24.90 EUR", "orders-2  offers 20 % off",
                 "3  A typo", "422", "must be a duration", "orders.Payments#timeout",
                 "4  A wrong address", "422", "HTTP requests", "never stored",
