@@ -119,7 +119,7 @@ class CommandLineIT {
         String listed = SHELL.run(onKubernetes("Replace a token", 0)).success();
         String newest = listed.strip().replaceFirst("(?s).*\n(\\w+) .*", "$1");
 
-        assertThat(SHELL.run(onKubernetes("Replace a token", 1).replace("3fa9c1d2e07b55aa", newest)).success())
+        assertThat(SHELL.run(onKubernetes("Replace a token", 2).replace("3fa9c1d2e07b55aa", newest)).success())
                 .contains(newest + " is withdrawn");
 
         soon().untilAsserted(() -> assertThat(SHELL.run(AS_ADMIN + "raft-config token list --app orders").success())

@@ -187,7 +187,7 @@ class KubernetesStoreIT {
             await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> JsonPath
                     .from(asAdmin(TOKENS))
                     .getInt("tokens.find { it.id == '" + old + "' }.instances") == 0);
-            assertThat(asAdmin(StorePage.blocks("Replace a token").get(1).replace("3fa9c1d2e07b55aa", old)))
+            assertThat(asAdmin(StorePage.blocks("Replace a token").get(2).replace("3fa9c1d2e07b55aa", old)))
                     .contains("is withdrawn");
 
             // when the shared token is turned off

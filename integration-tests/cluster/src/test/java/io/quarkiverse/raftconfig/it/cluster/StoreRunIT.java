@@ -46,17 +46,18 @@ class StoreRunIT {
             service.start();
             service.awaitReady(Cluster.START_TIMEOUT);
             Files.createSymbolicLink(directory.resolve("src"), StorePage.ROOT.resolve("integration-tests/app/src"));
-            List<String> printed = StorePage.blocks("Store its values").get(0).replace("greeting", "shop.banner").lines()
+            List<String> blocks = StorePage.blocks("Import the file of a service");
+            List<String> printed = (blocks.get(0) + blocks.get(2)).lines()
                     .map(it -> shell.runChecked(exports + "echo y | " + it).success()).toList();
 
             // then it uses them
-            assertThat(printed.get(0)).contains("+ %orders.shop.banner: \"Welcome\"", "Left out:");
+            assertThat(printed.get(0)).contains("+ shop.banner: \"Welcome\"", "Left out:");
             soon().until(() -> Api.injectedBanner(service), "Hello"::equals);
         }
 
         // when they are promoted, then the second store has them
         assertThat(shell.run(exports + "echo y | {\n" + StorePage.blocks("Promote to another store").get(1) + "}").success())
-                .contains("From local to production: ", "+ %orders.shop.banner: \"Hello\"");
+                .contains("From local to production: ", "+ shop.banner: \"Hello\"");
         assertThat(shell.run(exports + "raft-config diff local production --app orders").success()).contains("no differences");
 
         // and a new store has a key for secrets
