@@ -26,12 +26,12 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
 
 /**
- * Runs the commands of the guide, and of the pages that continue it, in an application with the class of the guide. Compares
- * the responses with those that they show, in which {@code "…"} stands for any value. Only blocks of {@code shell} are run.
+ * Runs the commands of the guides to the HTTP API and to the embedded store, in an application with their class. Compares the
+ * responses with those that they show, in which {@code "…"} stands for any value. Only blocks of {@code shell} are run.
  */
 class GuideTest {
     private static final Path DOCS = Path.of("../../docs");
-    private static final List<String> PAGES = List.of("how-to/embed.md", "how-to/http.md", "how-to/files.md", "how-to/plans.md");
+    private static final List<String> PAGES = List.of("how-to/http.md", "how-to/embed.md");
     private static final Path SHOP = Path.of("src/test/java/io/quarkiverse/raftconfig/rest/docs/SaleResource.java");
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final String ANYTHING = "…";
@@ -94,15 +94,15 @@ class GuideTest {
     }
 
     @Test
-    void troubleshootingExplainsEachProblem() throws IOException {
-        Set<String> explained = first(page("troubleshooting.md"), "[|,] \\d{3} `([a-z-]+)`");
+    void theReferenceExplainsEachProblem() throws IOException {
+        Set<String> explained = first(page("reference/problems.md"), "[|,] \\d{3} `([a-z-]+)`");
         assertThat(explained).isEqualTo(first(page("reference/http-api.md"), "(?m)^\\| \\d+ \\| `([a-z-]+)` \\|"));
     }
 
-    /** Replaces values that the guide shows as "…". */
+    /** Replaces values that the guide shows as "…", or whose end it leaves out in that way. */
     private JsonNode forget(JsonNode answered, JsonNode expected) throws IOException {
-        if (expected.isTextual() && expected.textValue().equals(ANYTHING)) {
-            return expected;
+        if (expected.isTextual() && expected.textValue().endsWith(ANYTHING)) {
+            return answered.asText().startsWith(expected.textValue().replace(ANYTHING, "")) ? expected : answered;
         } else if (answered.isObject() && expected.isObject()) {
             var forgotten = json.createObjectNode();
             for (var field : answered.properties()) {

@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.rest.stream.EventReader;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
 
-/** Runs the script in {@code docs/how-to/watch.md} with the {@code EventSource} of Node.js, which behaves like that of a browser. */
+/** Runs the script in {@code docs/how-to/http.md} with the {@code EventSource} of Node.js, which behaves as in a browser. */
 @Tag("applications")
 class WatchPageTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -66,7 +66,7 @@ class WatchPageTest {
     }
 
     private static String script() throws IOException {
-        String text = Files.readString(Path.of("../../docs/how-to/watch.md"));
+        String text = Files.readString(Path.of("../../docs/how-to/http.md"));
         int begin = text.indexOf("```js\n") + "```js\n".length();
         return text.substring(begin, text.indexOf("```", begin));
     }
