@@ -1,4 +1,4 @@
-# Alerts for Prometheus. A cluster is a scrape job in a namespace. docs/how-to/metrics.md describes the metrics.
+# Alerts for Prometheus. A cluster is a scrape job in a namespace. docs/reference/metrics.md describes the metrics.
 groups:
   - name: raft-config
     rules:

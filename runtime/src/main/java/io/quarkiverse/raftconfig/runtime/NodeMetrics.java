@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkus.runtime.metrics.MetricsFactory;
 
 /**
- * The metrics of a node in the application's registry. See docs/how-to/metrics.md.
+ * The metrics of a node in the application's registry. See docs/reference/metrics.md.
  *
  * @param timers by name and tag
  */

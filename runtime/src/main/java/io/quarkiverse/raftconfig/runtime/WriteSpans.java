@@ -29,7 +29,7 @@ import io.quarkus.arc.Arc;
 import io.quarkus.arc.InstanceHandle;
 
 /**
- * The spans of writes in OpenTelemetry. See docs/how-to/metrics.md. Only an application with OpenTelemetry loads this class.
+ * The spans of writes in OpenTelemetry. See docs/reference/metrics.md. Only an application with OpenTelemetry loads this class.
  * <p>
  * Span processors and samplers may be code of the application, which must not run on the loop of the node. So the loop only
  * notes the time, and another thread ends the spans.

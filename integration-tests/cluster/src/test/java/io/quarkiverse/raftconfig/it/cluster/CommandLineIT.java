@@ -278,7 +278,8 @@ class CommandLineIT {
             empty.start();
             SHELL.set("RAFT_CONFIG_NEW_URL", StoreMembers.urls(empty.replicas()));
             SHELL.run("raft-config set kept yes --app archive --force").success();
-            String page = block("how-to/operations.md", "Backup and restore", 0);
+            String page = block("how-to/operations.md", "Take a backup", 0)
+                    + block("how-to/operations.md", "Restore a backup", 0);
 
             assertThat(SHELL.run(AS_ADMIN + page).success()).contains("Saved revision", "Restored revision", " of orders");
 

@@ -238,7 +238,7 @@ class KubernetesIT {
     /** "Restart for new values" of docs/how-to/kubernetes.md. */
     @Test
     void onlyThePodsWithOldValuesAreRestarted() throws IOException {
-        String commands = Files.readString(OPERATIONS.resolveSibling("how-to/kubernetes.md"))
+        String commands = Files.readString(OPERATIONS.resolveSibling("kubernetes.md"))
                 .replaceFirst("(?s).*## Restart for new values.*?```shell\n(.*?)```.*", "$1");
 
         // given a new value that needs a restart, and a member that is down

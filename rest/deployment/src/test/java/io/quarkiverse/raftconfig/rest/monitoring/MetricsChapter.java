@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.rest.OtherExtensionsTest;
 import io.quarkiverse.raftconfig.testing.Chapter;
 
-/** An application with a registry has the metrics that {@code docs/how-to/metrics.md} lists. */
+/** An application with a registry has the metrics that {@code docs/reference/metrics.md} lists. */
 @Tag("applications")
 @Chapter(of = OtherExtensionsTest.class)
 public class MetricsChapter {
-    private static final Path PAGE = Path.of("../../docs/how-to/metrics.md");
+    private static final Path PAGE = Path.of("../../docs/reference/metrics.md");
     private static final Pattern DOCUMENTED = Pattern.compile("`(raft\\.config\\.[a-z.]+)`(?=[^|]*\\| )");
     private static final Pattern SCRAPED = Pattern.compile(
             "^(raft_config_\\w+?)(_total|_bytes|_days|_seconds_(count|sum|max))?[{ ]",
