@@ -31,8 +31,8 @@ final class HttpApiPage {
     private static final String HEAD = """
             # HTTP API
 
-            The [examples](http.md) show how to use this API, and [troubleshooting](troubleshooting.md#a-request-fails) what to do about each problem. This page is generated from the
-            [OpenAPI document](../rest/deployment/src/main/resources/io/quarkiverse/raftconfig/rest/deployment/openapi.yaml). Applications
+            The [examples](../how-to/http.md) show how to use this API, and [Problems](problems.md#a-request-fails) what to do about each problem. This page is generated from the
+            [OpenAPI document](../../rest/deployment/src/main/resources/io/quarkiverse/raftconfig/rest/deployment/openapi.yaml). Applications
             with `quarkus-smallrye-openapi` include it in their own document, `/q/openapi`, unless `rest.openapi` is `false`.
 
             Paths are relative to `quarkus.raft-config.rest.path`, followed by `/v1`. The examples use:
