@@ -608,8 +608,10 @@ public interface RaftConfigLog extends BasicLogger {
     void invalidFlag(String name, String problem);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 5376, value = "The default provider of OpenFeature is %s, and stays so. The injected Client and "
-            + "getClient(\"%s\") evaluate the flags of this extension. To use both, set a MultiProvider with the bean FlagProvider.")
+    @Message(id = 5376, value = "The default provider of OpenFeature is %s, and stays so. To evaluate the flags of the "
+            + "store, use OpenFeatureAPI.getInstance().getClient(\"%s\"). An injected Client evaluates them too, unless "
+            + "another extension provides that Client, as quarkus-openfeature does. To use both providers, set a "
+            + "MultiProvider with the bean FlagProvider.")
     void otherDefaultProvider(String provider, String domain);
 
     @LogMessage(level = Logger.Level.WARN)

@@ -7,6 +7,7 @@ import java.util.Map;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 
+import org.jboss.logmanager.formatters.PatternFormatter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,7 +24,11 @@ class WithoutStoreTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
             .withApplicationRoot(jar -> jar.addClass(OtherExtension.class))
-            .overrideConfigKey("quarkus.raft-config.enabled", "false").overrideConfigKey("flags.deployed", "100%");
+            .overrideConfigKey("quarkus.raft-config.enabled", "false").overrideConfigKey("flags.deployed", "100%")
+            .setLogRecordPredicate(it -> String.valueOf(it.getMessage()).startsWith("RAFTCFG05376"))
+            .assertLogRecords(records -> assertThat(records).singleElement()
+                    .extracting(it -> new PatternFormatter("%s").format(it)).asString()
+                    .contains("getClient(\"raft-config\")", "unless another extension provides", "quarkus-openfeature"));
 
     @Inject
     Client flags;
@@ -41,6 +46,11 @@ class WithoutStoreTest {
     @Test
     void theDefaultProviderOfAnotherExtensionStays() {
         assertThat(OpenFeatureAPI.getInstance().getProvider()).isSameAs(OtherExtension.PROVIDER);
+    }
+
+    @Test
+    void theClientThatTheWarningNamesHasTheFlags() {
+        assertThat(OpenFeatureAPI.getInstance().getClient("raft-config").getBooleanValue("deployed", false)).isTrue();
     }
 
     @Test
