@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 import io.smallrye.mutiny.Uni;
 
-/** When a replaced instance can be destroyed: the table of {@code docs/how-to/live.md}, second by second. */
+/** When a replaced instance can be destroyed: the table of {@code docs/reference/live.md}, second by second. */
 class CallsInProgressTest {
     private static final int NEVER = 1_000;
 

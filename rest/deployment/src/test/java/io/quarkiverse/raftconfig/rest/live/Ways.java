@@ -15,7 +15,7 @@ import org.jboss.shrinkwrap.api.spec.JavaArchive;
 import io.quarkiverse.raftconfig.rest.ConfigResource;
 import io.restassured.common.mapper.TypeRef;
 
-/** Checks the table in docs/how-to/live-values.md with a running application. */
+/** Checks the table in docs/concepts/live-or-restart.md with a running application. */
 public final class Ways {
     private Ways() {
     }
