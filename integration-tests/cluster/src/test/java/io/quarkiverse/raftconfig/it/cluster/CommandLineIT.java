@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.it.Ports;
 
 /**
- * The commands of {@code docs/how-to/cli.md}, {@code store.md} and {@code operations.md}. Staging is a store of three members, which
- * the shop follows as {@code orders}. Production has one member, and no service.
+ * The commands of {@code docs/how-to/cli.md}, {@code change-values.md}, {@code store.md} and {@code operations.md}. Staging is
+ * a store of three members, which the shop follows as {@code orders}. Production has one member, and no service.
  */
 @Tag("processes")
 class CommandLineIT {
@@ -78,17 +79,28 @@ class CommandLineIT {
     }
 
     @Test
-    void readsAndWritesAsOnItsPage() throws IOException {
+    void readsAndWritesAsOnThePages() throws IOException {
         Files.writeString(HOME.resolve("key.txt"), "canary\n");
 
-        List<String> printed = block("how-to/cli.md", "Read and write", 0).lines().map(it -> SHELL.runChecked(it).success()).toList();
+        String page = "how-to/change-values.md";
 
-        assertThat(printed.get(0)).contains("%orders.shop.banner: ", "\"Sale\" (live");
+        List<String> printed = Stream.of(
+                block(page, "Set a value", 0),
+                block(page, "See what is stored", 0),
+                block("how-to/safe-changes.md", "Let a value end by itself", 0),
+                block(page, "Store a secret", 0),
+                block(page, "Remove a value", 0).strip() + " --dry-run",
+                block(page, "See what is stored", 2),
+                block(page, "See who changed what", 0),
+                block(page, "See what a service uses", 0)).map(it -> SHELL.runChecked(it).success()).toList();
+
+        assertThat(printed.get(0)).contains("~ shop.banner: ", "\"Sale\" (live");
         assertThat(printed.get(1)).isEqualTo("Sale\n");
         assertThat(printed.get(2)).contains("\"20\" (live, ", ", until 20");
-        assertThat(printed.get(4)).startsWith("Dry run: 1 change.").contains("- %orders.shop.banner");
-        assertThat(printed.get(5)).containsPattern("%orders.bank.key +\\(secret\\) +\\d+ +ann");
-        assertThat(printed.get(6)).containsPattern("ann +. %orders.shop.banner=Sale +Winter sale");
+        assertThat(printed.get(4)).startsWith("Dry run: - shop.banner: \"Sale\"");
+        assertThat(printed.get(5)).containsPattern("\nbank.key +\\(secret\\) +\\d+ +ann").contains("ends at 20");
+        assertThat(printed.get(6)).containsPattern("ann +. shop.banner: (.* -> )?Sale +Winter sale");
+        assertThat(printed.get(7)).containsPattern("\nshop.banner +Sale +its own stored value");
         assertThat(printed).noneMatch(it -> it.contains("canary"));
         soon().until(() -> Api.injectedBanner(ORDERS), "Sale"::equals);
 
@@ -138,23 +150,23 @@ class CommandLineIT {
                 echo canary | raft-config set bank.key --app billing --secret
                 echo canary | raft-config set mail.key --app billing --secret
                 echo own | raft-config set mail.key --app billing --secret --store production""").success();
-        List<String> page = block("how-to/cli.md", "Compare and promote", 0).replace("orders", "billing").lines().toList();
-        String promote = page.get(1) + " --force";
-        assertThat(SHELL.run(page.get(0) + " --exit-code").failure(6))
-                .contains("4 differences", "+ %billing.bank.key: (secret)", "+ %billing.size: \"1\"")
+        String diff = block("how-to/cli.md", "Compare and promote", 0).replace("orders", "billing").strip();
+        String promote = block("how-to/cli.md", "Compare and promote", 2).replace("orders", "billing").strip() + " --force";
+        assertThat(SHELL.run(diff + " --exit-code").failure(6))
+                .contains("4 differences", "+ bank.key: (secret)", "+ size: \"1\"")
                 .doesNotContain("mail.key");
 
         // when they are promoted, then production lacks only the secret and the log level
         assertThat(SHELL.run("echo y | " + promote).success()).contains("Make these changes in production?",
-                "Secrets that the store lacks:\n! %billing.bank.key\n");
-        assertThat(SHELL.run(page.get(0) + " --json").json().path("changes").findValuesAsText("name"))
+                "Secrets that the store lacks:\n! bank.key\n");
+        assertThat(SHELL.run(diff + " --json").json().path("changes").findValuesAsText("name"))
                 .containsExactly("%billing.bank.key", "%billing.quarkus.log.level");
 
         // when production has a value of its own, then it stops the next promotion, or is kept
         SHELL.run("""
                 raft-config set size 9 --app billing --force --store production
                 raft-config set color red --app billing --force""").success();
-        assertThat(SHELL.run(promote + " --yes").failure(1)).contains("--drift=keep", "! %billing.size was written by admin");
+        assertThat(SHELL.run(promote + " --yes").failure(1)).contains("--drift=keep", "! size was written by admin");
         SHELL.run(promote + " --yes --drift keep").success();
         assertThat(SHELL.run("raft-config list --app billing --store production").success()).containsPattern("color +red")
                 .containsPattern("size +9").containsPattern("mail.key +\\(secret\\)");
@@ -174,7 +186,7 @@ class CommandLineIT {
         String apply = "raft-config apply --app mail --unused accept --force --yes ";
         assertThat(SHELL.run(apply + "flags.json").failure(1)).contains("--format=flagd");
 
-        assertThat(SHELL.run(apply + "flags.json --format flagd").success()).contains("+ %mail.flags.sale: ");
+        assertThat(SHELL.run(apply + "flags.json --format flagd").success()).contains("+ flags.sale: ");
         SHELL.run("raft-config export flags.yaml --format flagd --app mail").success();
 
         assertThat(HOME.resolve("flags.yaml")).content().contains("flags:", "sale:");
@@ -203,7 +215,7 @@ class CommandLineIT {
             assertRejected(proxy, "set key 1 --app words --force", 1, "--secret", "--stdin");
             assertRejected(proxy, "set c 1 --app words --force --unjudged accept", 1, "--unjudged", "--trial");
             assertRejected(proxy, "set limits.c 1 --approval none", 1, "--comment");
-            assertRejected(proxy, "get c --app words", 5);
+            assertRejected(proxy, "get c --app words", 5, "--effective");
             assertRejected(proxy, "apply other.properties --mode merge --yes", 1, "--unused=accept");
             assertRejected(proxy, apply + "words.properties --source git", 1, "--drift=keep", "--drift=overwrite");
             assertRejected(proxy, apply + "other.properties --drift overwrite --max-removals 1", 1, "--max-removals",
@@ -258,7 +270,7 @@ class CommandLineIT {
             STAGING.replicas().get(0).kill();
             SHELL.run("raft-config set n second --app audit --force").success();
             assertThat(SHELL.run("echo y | raft-config rollback --app audit --force " + first).success())
-                    .contains("~ %audit.n: \"second\" -> \"first\"");
+                    .contains("~ n: \"second\" -> \"first\"");
 
             // then the watch and the history have each change once, and the status names the member
             soon().untilAsserted(() -> assertThat(output).content().containsOnlyOnce("\"first\" -> \"second\"")

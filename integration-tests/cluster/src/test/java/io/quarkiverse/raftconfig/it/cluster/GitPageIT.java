@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.it.cluster.Shell.Run;
 
 /**
- * The commands of {@code docs/how-to/git.md}, with a Git repository. Staging has three members, and production one. Needs {@code git}.
+ * The commands of {@code docs/how-to/git.md}, with a Git repository. Staging has three members, and production one. Both are
+ * embedded in the shop, so the commands have the options that the page gives for such a store. Needs {@code git}.
  */
 @Tag("processes")
 class GitPageIT {
@@ -83,14 +84,14 @@ class GitPageIT {
         // when a branch is checked, then the report is that of the page, and nothing changes
         run("git checkout -q -b sale").success();
         commit("staging/shop.properties", "shop.banner=Sale\nshop.discount-percent=15\nshop.token=\n");
-        assertThat(run(block("Check a pull request", "shell", 0)).success())
-                .isEqualTo(block("Check a pull request", "text", 0));
+        String report = block("Check a pull request", "text", 0).replace(" changes.", " changes, shared by all applications.");
+        assertThat(run(block("Check a pull request", "shell", 0)).success()).isEqualTo(report);
         assertThat(values(STAGING)).isEqualTo(Map.of("shop.discount-percent", "10"));
 
         // when it is merged and applied, then the history has its commit
         String commit = run("git checkout -q main && git merge -q --no-ff -m Merge sale && git rev-parse --short HEAD")
                 .success();
-        assertThat(apply().success()).containsPattern("^Revision \\d+: 2 changes.");
+        assertThat(apply().success()).containsPattern("^Revision \\d+: 2 changes, ");
         assertThat(values(STAGING)).isEqualTo(Map.of("shop.banner", "Sale", "shop.discount-percent", "15"));
         assertThat(STAGING.get(API + "/revisions/" + revision(STAGING)).json().path("comment").asText())
                 .endsWith("/staging/shop.properties at " + commit.strip() + " (2 properties)");
@@ -112,7 +113,7 @@ class GitPageIT {
                 "0");
 
         // then the nightly check fails as on the page, whose cluster knows the names of its callers
-        String shown = block("Find drift", "text", 0).replace(" by ann", "");
+        String shown = block("Find drift", "text", 0).replaceFirst("(?s).*\n\n", "").replace(" by ann", "");
         assertThat(withoutNumbers(run(check).failure(1))).contains(withoutNumbers(shown));
 
         // and the next merge does not take the fix back
@@ -221,7 +222,8 @@ class GitPageIT {
 
     /** @param index among the blocks in this language after the heading */
     private static String block(String heading, String language, int index) throws IOException {
-        String page = Files.readString(PAGE);
+        String page = Files.readString(PAGE).replace("--app orders", "--prefix shop.")
+                .replace("/orders.properties", "/shop.properties");
         return Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(page.substring(page.indexOf("## " + heading)))
                 .results().toList().get(index).group(1);
     }

@@ -88,7 +88,8 @@ class ReportedStartsIT {
         String status = shell.run("raft-config status").success();
         assertThat(status).contains("4 starts of orders have failed", "%orders.opening.fails-by", "bank.password")
                 .contains("%orders.quarkus.datasource.jdbc.url")
-                .doesNotContain("needs a restart", "billing", "canary");
+                .containsPattern("\nbilling +none")
+                .doesNotContain("needs a restart", "%billing", "canary");
 
         // and the user sees that there are other changes, but neither their names nor a rollback
         JsonNode limited = failedStarts("ben").at("/0/lastGood");

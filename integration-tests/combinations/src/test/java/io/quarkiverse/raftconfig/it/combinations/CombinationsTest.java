@@ -41,12 +41,12 @@ class CombinationsTest {
 
     /** What is rejected, according to the docs. In Java, 400 is an {@code IllegalArgumentException}, and 422 is a refusal. */
     private enum Rule {
-        // plans.md
+        // safe-changes.md: plans
         FILES_AND_ROLLBACKS_ARE_NOT_PLANNED(400, "\"(at|until)\"|later",
                 it -> (it.operation() == IMPORT || it.operation() == ROLLBACK) && it.timing() != NOW),
         // git.md
         A_CHANGE_BY_HAND_IS_NOT_OVERWRITTEN(409, "\"kind\":\"WRITTEN\"", it -> it.pipeline() == Pipeline.REJECTS_DRIFT),
-        // trials.md and approvals.md
+        // safe-changes.md: trials and approvals
         A_ROLLBACK_IS_NOT_TRIED(400, "trial", it -> it.operation() == ROLLBACK && it.safeguard() == TRIED),
         A_LATER_BEGIN_IS_NOT_TRIED(400, "trial", it -> it.timing().beginsLater() && it.safeguard() == TRIED),
         ONLY_MEMBERS_BEGIN_TRIALS(422, "on a member", it -> it.through() == FOLLOWER && it.safeguard() == TRIED),

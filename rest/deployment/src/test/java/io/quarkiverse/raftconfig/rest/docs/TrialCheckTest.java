@@ -28,7 +28,7 @@ import io.restassured.response.ValidatableResponse;
 /** The health check for trials in the page about trials, in an application without customers. */
 @Tag("applications")
 class TrialCheckTest {
-    private static final Path PAGE = Path.of("../../docs/how-to/trials.md");
+    private static final Path PAGE = Path.of("../../docs/how-to/safe-changes.md");
     private static final Path CHECK = Path.of("src/test/java/io/quarkiverse/raftconfig/rest/docs/PaymentCheck.java");
     /** How long the payment service needs. */
     private static final int ANSWER_MILLIS = 300;
