@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.cli;
 import java.util.List;
 
 import io.quarkiverse.raftconfig.cli.client.Json;
-import io.quarkiverse.raftconfig.cli.report.PlanReport;
+import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,7 +32,13 @@ final class CancelCommand implements Runnable {
                 .send(author.addTo(context.request("DELETE", "plans", name).dryRun(isDryRun).checkedBy("raft-config plans")))
                 .json();
         context.show(response, () -> response.has("proposal") ? context.writeReport(context.store()).of(response)
-                : List.of((isDryRun ? "Dry run, would cancel: " : "Cancelled: ") + name + " " + PlanReport.cell(response)
-                        + (response.text("kind").equals("END") ? ". The present value stays." : ".")));
+                : List.of(summary(response)));
+    }
+
+    private String summary(Json plan) {
+        String start = isDryRun ? "Dry run: this would cancel " : "Cancelled ";
+        String at = ValueFormat.time(plan.text("at"));
+        return plan.text("kind").equals("END") ? start + "the end of " + name + " at " + at + ". The present value stays."
+                : start + "the change of " + name + " at " + at + ".";
     }
 }

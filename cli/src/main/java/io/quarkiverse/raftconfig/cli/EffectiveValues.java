@@ -18,6 +18,9 @@ final class EffectiveValues {
     /** SmallRye Config names the source of a file after its URL. */
     private static final Pattern FILE = Pattern.compile(".*[=/:]((?:config/)?[^=/:?]+)(?:\\?.*)?]");
 
+    /** The sources with the defaults of the code, and of Quarkus. */
+    private static final Set<String> DEFAULTS = Set.of("DefaultValuesConfigSource", "Runtime Values");
+
     private final CommandContext context;
     private final String application;
 
@@ -83,7 +86,7 @@ final class EffectiveValues {
     private static Json deployed(Json value, String source) {
         Matcher file = FILE.matcher(source);
         return value.only(Set.of("name", "value", "masked")::contains)
-                .with("origin", source.equals("DefaultValuesConfigSource") ? "default" : "deployed")
+                .with("origin", DEFAULTS.contains(source) ? "default" : "deployed")
                 .with("source", file.matches() ? file.group(1) : source);
     }
 

@@ -78,7 +78,7 @@ class TlsTest {
             try (Socket client = proxy.accept()) {
                 String head = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII)).lines()
                         .takeWhile(it -> !it.isEmpty()).collect(Collectors.joining("\n"));
-                boolean hasLogin = head.contains("Proxy-Authorization");
+                boolean hasLogin = head.contains(": Basic ");
                 client.getOutputStream().write((hasLogin ? "HTTP/1.1 200 OK\r\n\r\n"
                         : "HTTP/1.1 407 No\r\nProxy-Authenticate: Basic realm=\"p\"\r\nConnection: close\r\n\r\n")
                         .getBytes(StandardCharsets.US_ASCII));

@@ -33,7 +33,10 @@ public final class RestartAdvice {
         for (Json change : changes) {
             // Without other applications, the change itself has the usage by the application of the store.
             for (Json usage : change.has("usedBy") ? change.list("usedBy") : List.of(change)) {
-                if (usage.text("effect").equals("restart") && !usage.has("inactiveProfile") && !usage.has("shadowedBy")) {
+                // A removal may bring back the value that the instances still have.
+                boolean mayDiffer = usage.has("keptBy") || change.has("value") || change.has("masked");
+                if (usage.text("effect").equals("restart") && mayDiffer && !usage.has("inactiveProfile")
+                        && !usage.has("shadowedBy")) {
                     byApplication.computeIfAbsent(applicationOf(usage), it -> new ArrayList<>())
                             .add(usage.with("name", change.text("name").replaceFirst("^%[^.]*\\.", "")));
                 }

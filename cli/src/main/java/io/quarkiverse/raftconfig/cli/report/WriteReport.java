@@ -21,13 +21,10 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
 
     public List<String> of(Json response) {
         List<Json> changes = changes(response);
-        if (changes.size() != 1 || response.has("proposal")) {
+        if (changes.size() != 1 || response.has("proposal") || (response.has("needsApproval") && !response.has("name"))) {
             return report(response, summary(response), true).lines();
         }
         Json change = changes.get(0);
-        if (response.has("needsApproval")) {
-            change = change.with("needsApproval", true);
-        }
         String line = ChangeLines.of(OwnNames.shorten(change, application), isShared(change) ? List.of(BY_ALL) : List.of());
         return report(response, (response.has("dryRun") ? "Dry run" : "Revision " + response.text("revision")) + ": " + line,
                 false).lines();
@@ -80,12 +77,13 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
     }
 
     private static List<Json> changes(Json response) {
-        if (response.has("name")) {
-            return List.of(response);
-        }
         Set<String> confirmed = Set.copyOf(response.texts("confirmed"));
-        return (response.has("proposal") ? response.at("proposal") : response).list("changes").stream()
-                .filter(it -> !confirmed.contains(it.text("name"))).toList();
+        List<Json> all = response.has("name") ? List.of(response)
+                : (response.has("proposal") ? response.at("proposal") : response).list("changes");
+        // A change that was made needs nothing any more.
+        boolean isMade = !response.has("dryRun") && !response.has("proposal");
+        return all.stream().filter(it -> !confirmed.contains(it.text("name")))
+                .map(it -> isMade ? it.with("needsTrial", null).with("needsApproval", null) : it).toList();
     }
 
     private static String summary(Json response) {

@@ -4,6 +4,7 @@ import static io.quarkiverse.raftconfig.it.cluster.Operator.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.it.Ports;
-import io.quarkiverse.raftconfig.writes.Writer;
 
 /**
  * The command with what people really give it: a terminal, pipes, the files of other tools, and proxies. The service
