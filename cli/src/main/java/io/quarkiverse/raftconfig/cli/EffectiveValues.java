@@ -12,11 +12,14 @@ import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 
 /** The values that a running application gets, and where each comes from. One of its instances is asked. */
 final class EffectiveValues {
     /** SmallRye Config names the source of a file after its URL. */
-    private static final Pattern FILE = Pattern.compile(".*[=/:]((?:config/)?[^=/:?]+)(?:\\?.*)?]");
+    private static final Pattern FILE = Pattern.compile(".*[=/:]([^=/:?]+)(?:\\?.*)?]");
+    /** An instance does not report directories. These are the ordinals of {@code config/application.properties} and its YAML. */
+    private static final Set<String> ORDINALS_OF_CONFIG_DIRECTORY = Set.of("260", "265");
 
     /** The sources with the defaults of the code, and of Quarkus. */
     private static final Set<String> DEFAULTS = Set.of("DefaultValuesConfigSource", "Runtime Values");
@@ -44,7 +47,7 @@ final class EffectiveValues {
         }
         SortedMap<String, Json> byName = new TreeMap<>();
         schema.list("deployed").stream().filter(it -> it.text("name").startsWith(prefix))
-                .forEach(it -> byName.put(it.text("name"), deployed(it, it.text("source"))));
+                .forEach(it -> byName.put(it.text("name"), deployed(it, it)));
         List<Json> stored = context.readPages(Request.get("applications", application, "effective").with("prefix", prefix)
                 .with("build", build.text("id")).withoutTimeout(), "properties", Integer.MAX_VALUE).list("properties");
         for (Json property : stored) {
@@ -54,7 +57,7 @@ final class EffectiveValues {
                 byName.put(name, stored(name, property));
             } else if (!winner.text("source").equals("raft-config")) {
                 Json known = byName.getOrDefault(name, Json.EMPTY.with("name", name).with("masked", true));
-                byName.put(name, deployed(known, winner.text("source")).with("overrides", property.text("name")));
+                byName.put(name, deployed(known, winner).with("overrides", property.text("name")));
             }
         }
         build.at("restartPending").texts("names")
@@ -83,11 +86,14 @@ final class EffectiveValues {
                 .with("storedAs", property.text("name"));
     }
 
-    private static Json deployed(Json value, String source) {
+    /** @param origin has the source of the value, and its ordinal */
+    private static Json deployed(Json value, Json origin) {
+        String source = origin.text("source");
         Matcher file = FILE.matcher(source);
+        String directory = ORDINALS_OF_CONFIG_DIRECTORY.contains(origin.text("ordinal")) ? "config/" : "";
         return value.only(Set.of("name", "value", "masked")::contains)
                 .with("origin", DEFAULTS.contains(source) ? "default" : "deployed")
-                .with("source", file.matches() ? file.group(1) : source);
+                .with("source", file.matches() ? directory + file.group(1) : source);
     }
 
     /** Where the value of one of the properties comes from, and why the application may not use it. */
@@ -96,11 +102,7 @@ final class EffectiveValues {
             case "own" -> "its own stored value";
             case "shared" -> "a shared value" + (property.text("storedAs").startsWith("%") ? ", " + property.text("storedAs") : "");
             case "default" -> "a default";
-            default -> switch (property.text("source")) {
-                case "EnvConfigSource" -> "an environment variable";
-                case "SysPropConfigSource" -> "a system property";
-                default -> property.text("source");
-            };
+            default -> ValueFormat.source(property.text("source"));
         };
         List<String> notes = new ArrayList<>();
         if (property.has("overrides")) {

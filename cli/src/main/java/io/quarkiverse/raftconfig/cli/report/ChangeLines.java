@@ -51,11 +51,14 @@ public final class ChangeLines {
             notes.add("used by " + String.join(" and ", users));
         }
         List<Json> replaced = change.list("replaces");
-        replaced.forEach(it -> notes.add(replaced.size() == 1 ? "replaces the value from " + it.text("source")
-                : "replaces " + deployed(it) + " from " + it.text("source") + " in " + it.text("application")));
+        replaced.forEach(it -> notes.add(replaced.size() == 1
+                ? it.text("source").equals("defaults") ? "replaces the default"
+                        : "replaces the value from " + ValueFormat.source(it.text("source"))
+                : "replaces " + deployed(it) + " from " + ValueFormat.source(it.text("source")) + " in " + it.text("application")));
         if (change.has("shadowedBy")) {
             Json winner = change.at("shadowedBy");
-            notes.add("overridden by " + winner.text(winner.text("source").equals("raft-config") ? "name" : "source"));
+            notes.add("overridden by "
+                    + (winner.text("source").equals("raft-config") ? winner.text("name") : ValueFormat.source(winner.text("source"))));
         }
         change.list("hides").forEach(it -> notes.add("hides " + (it.text("name").startsWith("%") ? it.text("name") + ": "
                 : "the shared value ") + ValueFormat.quoted(it, "value")));
@@ -108,7 +111,7 @@ public final class ChangeLines {
             case "REMOVED" -> " was removed" + who + " at " + at + why;
             case "PLANNED" -> " has a change for " + at + ", planned" + who + why;
             case "OVERRIDDEN" ->
-                " is overridden by " + drift.text("source") + " in the deployment of " + drift.text("application");
+                " is overridden by " + ValueFormat.source(drift.text("source")) + " in the deployment of " + drift.text("application");
             default -> " is new, or was removed in a revision that the history no longer has";
         };
     }

@@ -54,6 +54,15 @@ public final class ValueFormat {
         return shown.replace("\n", "\\n") + (shown.equals(text) ? "" : "...");
     }
 
+    /** The name of a config source, for people. */
+    public static String source(String name) {
+        return switch (name) {
+            case "EnvConfigSource" -> "an environment variable";
+            case "SysPropConfigSource" -> "a system property";
+            default -> name;
+        };
+    }
+
     /** Without the fraction of a second. */
     public static String time(String instant) {
         return instant.replaceFirst("\\.\\d+", "");

@@ -43,6 +43,7 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
         SectionedReport report = new SectionedReport(summary);
         report.add("Changed by others", response.list("drift"), ChangeLines::drift);
         report.warn("Secrets that the store lacks", response.texts("missingSecrets"));
+        report.warn("Secrets that keep their stored value. To change one, use set --secret", response.texts("keptSecrets"));
         report.warn("Variables that set no declared property, and keep their names", response.texts("unresolvedVariables"));
         report.warn("Applications that could not check the values", response.texts("unchecked"));
         report.warn("Applications that could not make all checks", response.texts("partlyChecked"));

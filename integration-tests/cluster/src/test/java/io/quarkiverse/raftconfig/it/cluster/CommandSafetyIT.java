@@ -167,7 +167,16 @@ class CommandSafetyIT {
     }
 
     @Test
+    void applySaysThatItKeepsAStoredSecret() {
+        String apply = " | raft-config apply - --app kept --force --unused accept --yes";
+        assertThat(shell.run("echo db.password=old" + apply).success()).doesNotContain("keep their stored value");
+
+        assertThat(shell.run("echo db.password=new" + apply).success()).contains("use set --secret:\n! db.password\n");
+    }
+
+    @Test
     void showsWhatTheServiceUsesAndWhyItNeedsARestart() {
+        assertThat(ORDERS.get("/orders").isSuccess()).as("a request, which creates the bean").isTrue();
         shell.runChecked("raft-config set shop.discount-percent 77").success();
         assertThat(shell.run("raft-config get shop.discount-percent --app orders").failure(5)).contains("add --effective");
         assertThat(shell.runChecked("raft-config set orders.title New --app orders").success()).contains("(after a restart",
@@ -203,10 +212,11 @@ class CommandSafetyIT {
 
     @Test
     void theUndoOfANameThatNeedsApprovalIsAProposal() {
-        String revision = shell.run("raft-config set limits.a 1 --store production --approval none -m Now --json").json()
+        String where = " --store production --app audit --force";
+        String revision = shell.run("raft-config set limits.a 1 --approval none -m Now --json" + where).json()
                 .path("revision").asText();
 
-        assertThat(shell.run("raft-config undo --store production --yes " + revision).success()).startsWith("Proposal ")
+        assertThat(shell.run("raft-config undo --yes " + revision + where).success()).startsWith("Proposal ")
                 .contains("- limits.a");
     }
 

@@ -3474,6 +3474,10 @@ components:
               code: {$ref: '#/components/schemas/RaftConfigReasonCode'}
               arguments: {$ref: '#/components/schemas/RaftConfigReasonArguments'}
               hint: {$ref: '#/components/schemas/RaftConfigHint'}
+        keptSecrets:
+          type: array
+          description: Only with `secrets=missing`, the stored secrets whose values in the file were ignored. Missing if there are none.
+          items: {type: string}
         unresolvedVariables:
           type: array
           description: The environment variables in the file that set no known property, and keep their own names. Missing if there are none.

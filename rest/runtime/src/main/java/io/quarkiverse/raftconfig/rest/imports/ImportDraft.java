@@ -42,9 +42,11 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
  * @param confirmed as in {@link ImportSourceMarks.Marked}
  * @param drift that the import keeps, skips or overwrites. The write finds any other drift, and is rejected
  * @param overrides the values of deployments that the whole file would replace
+ * @param keptSecrets those whose values in the file are ignored because of {@code secrets=missing}
  */
 record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff diff, List<Change> confirmed,
-        @Nullable String comment, List<ImportDrift> drift, List<ImportDrift> overrides, List<String> missingSecrets) {
+        @Nullable String comment, List<ImportDrift> drift, List<ImportDrift> overrides, List<String> missingSecrets,
+        List<String> keptSecrets) {
 
     /**
      * @param revision of {@code state} that the file is based on
@@ -85,8 +87,9 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         diff.requireValues(file, secrets);
         List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), diff.changes(),
                 validator);
+        List<String> keptSecrets = options.keepsSecrets() ? secrets.kept(options::covers, diff.changes()) : List.of();
         if (marks == null) {
-            return new ImportDraft(file, table, diff, List.of(), file.request().comment(), List.of(), overrides, missing);
+            return new ImportDraft(file, table, diff, List.of(), file.request().comment(), List.of(), overrides, missing, keptSecrets);
         }
         // An import also keeps the drift of a property that it skips, and the next import must find it again.
         Set<String> written = diff.changes().stream().map(Change::name).collect(Collectors.toSet());
@@ -94,13 +97,13 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         ImportSourceMarks.Marked marked = marks.mark(diff.changes(), sameValues(file, secrets, validator), kept,
                 file.request().comment());
         return new ImportDraft(file, table, diff, marked.confirmed(), marked.comment(),
-                overwrites ? new DriftSearch(marks).overwrittenBy(diff.changes(), overrides) : kept, overrides, missing);
+                overwrites ? new DriftSearch(marks).overwrittenBy(diff.changes(), overrides) : kept, overrides, missing, keptSecrets);
     }
 
     /** For a repeated import without the properties from before, so that the whole file counts as different. */
     static ImportDraft ofWholeFile(PropertyFiles.Import file, ConfigTable empty, WriteValidator validator) {
         return new ImportDraft(file, empty, ImportDiff.of(file, empty, validator, change -> null, differences -> Set.of()),
-                List.of(), null, List.of(), List.of(), List.of());
+                List.of(), null, List.of(), List.of(), List.of(), List.of());
     }
 
     /** A dry run ignores that a change needs a trial, unless it is to show what is left out. */
@@ -134,6 +137,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
             Stream.concat(file.content().skipped().stream(), diff.skipped().stream())
                     .forEach(it -> ReasonViews.add(skipped.addObject().put("name", it.name()), "reason", it.reason()));
         }
+        EffectViews.addIfAny(view, "keptSecrets", keptSecrets);
         EffectViews.addIfAny(view, "unresolvedVariables", List.copyOf(file.content().variables()));
         if (file.options().source() != null) {
             PropertyViews.addDrift(view, drift);

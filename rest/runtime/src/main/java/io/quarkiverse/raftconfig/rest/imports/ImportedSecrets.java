@@ -61,6 +61,14 @@ record ImportedSecrets(ConfigTable now, NameRules names, Map<String, @Nullable S
         differences.removeIf(isStored.and(it -> Collections.disjoint(changedLists, ParsedName.of(it.name()).listsAround())));
     }
 
+    /** The stored secrets for which the file has a value that {@code changes} don't write. It may be another one. */
+    List<String> kept(Predicate<String> isImported, List<Change> changes) {
+        Set<String> written = changes.stream().map(Change::name).collect(Collectors.toSet());
+        return withoutPlaceholders(new TreeMap<>(file)).entrySet().stream().filter(it -> it.getValue() != null)
+                .map(Map.Entry::getKey)
+                .filter(it -> isImported.test(it) && isSecret(it) && now.get(it).isPresent() && !written.contains(it)).toList();
+    }
+
     /** The secrets among the names of a file that the store could have, but lacks even after {@code changes}. */
     List<String> missing(Stream<String> inFile, List<Change> changes, WriteValidator validator) {
         Set<String> written = changes.stream().map(Change::name).collect(Collectors.toSet());
