@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * The rules of one {@link WriteKind}, for each origin. Their order is that of the errors that clients see.
- * {@code docs/contributing/architecture.md} has all policies in one table, and {@code WritePolicyTest} compares it with the code.
+ * {@code docs/contributing/architecture.md} has all policies in one table, and {@code WritePolicyTest} compares it with the
+ * code.
  *
  * @param overHttp all rules of the kind
  * @param inProcess those that also hold for the Java API and for the leader

@@ -17,7 +17,6 @@ public record SchemaDescription(List<Declared> declarations, List<Mapping> mappi
         this(declarations, mappings, deployed, null);
     }
 
-
     public SchemaDescription(List<Declared> declarations, List<Mapping> mappings) {
         this(declarations, mappings, null);
     }
