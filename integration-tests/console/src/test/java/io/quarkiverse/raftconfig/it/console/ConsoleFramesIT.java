@@ -166,6 +166,8 @@ class ConsoleFramesIT {
         tina.sees("orders uses CHF");
         tina.line("discount-percent").click();
         tina.sees("orders uses 15");
+        assertThat(tina.page().locator(".variants a"))
+                .hasText(new String[] { "Own value: 15 (takes precedence)", "Shared value: not set" });
         tina.page().locator(".tree").evaluate("tree => tree.scrollTo(0, tree.scrollHeight)");
         tina.pictures("team");
         tina.select("shop.gift-wrapp");

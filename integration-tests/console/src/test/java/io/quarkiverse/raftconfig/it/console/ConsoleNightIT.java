@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /** An operator on call, with the ready-made store and two applications that follow it. */
 class ConsoleNightIT {
-    private static final String IN_ORDER = "All running applications are in order";
+    private static final String NO_PROBLEMS = "No running application reports a problem";
 
     @RegisterExtension
     static final SharedStore STORE = new SharedStore(3);
@@ -56,7 +56,7 @@ class ConsoleNightIT {
     void sheFindsTheFailedBeanUndoesItsCauseAndRollsBackTheRest() {
         // given an hour of changes
         Visitor alice = STORE.visitor("alice").open("");
-        alice.sees(IN_ORDER);
+        alice.sees(NO_PROBLEMS);
         STORE.put("bob", "%orders.warehouse.zone?comment=New warehouse", "Europe/Hamburg");
         STORE.put("maria", "%billing.receipt.thanks", "Come again");
         STORE.put("alice", "quarkus.log.level", "WARN");
@@ -83,7 +83,7 @@ class ConsoleNightIT {
         alice.dialogButton("Undo").click();
         alice.sees("orders uses Europe/Berlin");
         alice.go("Overview");
-        alice.sees("orders is in order");
+        alice.sees("orders reports no problems");
         alice.choose("All applications");
         alice.sees("1 application needs attention");
 
@@ -104,14 +104,14 @@ class ConsoleNightIT {
         alice.dialogButton("Go back").click();
         alice.sees("without approval: Incident");
         alice.go("Overview");
-        alice.sees(IN_ORDER);
+        alice.sees(NO_PROBLEMS);
     }
 
     @Test
     void sheSeesThatANewInstanceDoesNotStartAndRollsBackItsApplication() {
         // given a value that stops the start, and one that needs a restart
         Visitor alice = STORE.visitor("alice").open("");
-        alice.sees(IN_ORDER);
+        alice.sees(NO_PROBLEMS);
         STORE.put("bob", "%billing.warehouse.zone", "Europe/Hamburg");
         STORE.put("maria", "%billing.receipt.thanks", "Come again");
         STORE.put("bob", "%orders.shop.banner", "Order now");
@@ -137,7 +137,7 @@ class ConsoleNightIT {
         // and a good start ends the warning
         next.start();
         next.awaitReady(Cluster.START_TIMEOUT);
-        assertThat(alice.page().getByText(IN_ORDER)).isVisible(patiently);
+        assertThat(alice.page().getByText(NO_PROBLEMS)).isVisible(patiently);
         next.stop();
     }
 
@@ -214,7 +214,7 @@ class ConsoleNightIT {
         assertThat(olga.page().locator("#application option")).hasText(new String[] { "orders" });
         olga.go("Overview");
         assertThat(olga.page().locator(".applications a")).hasText(new String[] { "orders" });
-        olga.sees("orders is in order");
+        olga.sees("orders reports no problems");
         olga.select("warehouse.count-every");
         olga.sees("a schedule, by default 12h");
 
@@ -241,7 +241,7 @@ class ConsoleNightIT {
             Visitor alice = STORE.visitor("alice").open("");
             assertThat(alice.find(".restart", "late-1")).isVisible();
             STORE.request("bob", "DELETE", "properties/%late.receipt.thanks");
-            alice.sees(IN_ORDER);
+            alice.sees(NO_PROBLEMS);
 
             // when a request creates the bean
             Assertions.assertThat(late.get("/warehouse/depot").status()).isEqualTo(500);
@@ -294,12 +294,12 @@ class ConsoleNightIT {
     }
 
     @Test
-    void anApplicationThatIsDownOrIgnoresTheStoreIsNotInOrder() {
+    void anApplicationThatIsDownOrIgnoresTheStoreNeedsAttention() {
         // given values of an application that does not run
         STORE.put("bob", "%returns.shop.discount-percent", "90");
         Visitor alice = STORE.visitor("alice").open("");
         alice.sees("No connected instance reads the values for %returns.");
-        alice.doesNotSee(IN_ORDER);
+        alice.doesNotSee(NO_PROBLEMS);
 
         // when it starts without them, then no page claims that it uses them
         try (Replica returns = STORE.follower("returns", "returns-1")) {

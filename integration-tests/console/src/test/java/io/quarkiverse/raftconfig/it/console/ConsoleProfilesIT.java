@@ -45,11 +45,11 @@ class ConsoleProfilesIT {
         row.click();
         assertThat(applied(alice)).hasText("prod uses Sale stored for %prod");
         assertThat(alice.value()).hasValue("Sale");
-        assertThat(alice.page().getByLabel("Stored values")).containsText("%dev Test");
+        assertThat(alice.page().getByLabel("Stored values")).containsText("%dev: Test");
 
         // when others change a value that does not apply, then it stays
         CONSOLE.nodes().put("bob", "shop.banner", "For all");
-        assertThat(alice.page().getByLabel("Stored values")).containsText("all profiles For all");
+        assertThat(alice.page().getByLabel("Stored values")).containsText("all profiles: For all");
         assertThat(applied(alice)).hasText("prod uses Sale stored for %prod");
 
         // when they remove the one that does, then the next one applies

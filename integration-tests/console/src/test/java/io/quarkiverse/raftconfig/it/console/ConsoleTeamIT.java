@@ -38,7 +38,7 @@ class ConsoleTeamIT {
         tina.value().fill("Psst");
         tina.pictures("secret");
         tina.button("Save").click();
-        tina.sees("orders uses hidden");
+        tina.sees("orders uses a secret");
         Assertions.assertThat(STORE.request("alice", "GET", "revisions").toString()).doesNotContain("Psst");
         Assertions.assertThat(orders.get("/shop").body()).contains("Psst");
 

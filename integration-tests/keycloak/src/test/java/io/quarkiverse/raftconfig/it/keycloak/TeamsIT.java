@@ -166,7 +166,7 @@ class TeamsIT {
         value.fill("http://127.0.0.1:" + bank.getAddress().getPort() + secretPath(team));
         team.button("Save").click();
 
-        team.sees(team.application + " uses hidden");
+        team.sees(team.application + " uses a secret");
         team.pictures("4-secret");
         eventually(() -> assertThat(pays(team)).containsExactly(secretPath(team)));
         assertThat(asAdministrator("GET", "revisions", null).toString()).contains("bank.url").doesNotContain(SECRET);

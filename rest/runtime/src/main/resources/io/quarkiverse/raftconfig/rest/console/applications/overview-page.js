@@ -13,7 +13,7 @@ import { newApplication } from './setup-page.js';
 
 const PLANS_MAX = 10;
 
-/** The first page of a shared store: is everything in order? */
+/** The first page of a shared store: does any application have a problem? */
 export class OverviewPage extends Part {
     enter() {
         this.refresh().catch(() => {}); // They are read again soon.
@@ -68,7 +68,7 @@ export class OverviewPage extends Part {
 
     /**
      * @param {Application} application
-     * @returns {string[]} empty if it is in order
+     * @returns {string[]} empty if it has no problem
      */
     #troubles({ name, builds, lowestRevision }) {
         const failsToStart = this.app.applications.failsToStart(name);
@@ -98,7 +98,7 @@ export class OverviewPage extends Part {
             stopped.filter((name) => applications.failsToStart(name)).length;
         const gaps = this.#gaps();
         const isFine = !troubled && !gaps.length && session.canWrite && rows.length > 0;
-        const fine = frame.application ? 'oneInOrder' : session.may('read', '') ? 'allInOrder' : 'yoursInOrder';
+        const fine = frame.application ? 'oneIsFine' : session.may('read', '') ? 'allAreFine' : 'yoursAreFine';
         const restarts = frame.builds.filter(
             ({ application, build }) => build.restartPending.instances && !applications.failsToStart(application),
         );
@@ -162,7 +162,7 @@ function row({ name, instances, builds, troubles }, isCurrent) {
         <a translate="no" href=${addressOf('', name)}>${visible(name)}</a>
         <span class=${troubles.length ? 'bad' : 'good'}>${troubles.join(', ') || (isCurrent ? t('state.fine') : '')}</span>
         <span class="muted">${t('instances', { n: instances })}</span>
-        <code class="muted" translate="no" title=${t('build')}>${visible(ids.join(', '))}</code>
+        <span class="muted" title=${t('buildHint')}>${visible(t('buildIs', { id: ids.join(', ') }))}</span>
     </li>`;
 }
 

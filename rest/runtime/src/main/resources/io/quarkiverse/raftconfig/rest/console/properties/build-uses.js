@@ -51,7 +51,7 @@ export function buildUses({ name, builds }, uses, plain, app) {
         ${builds.map((build) => {
             const use = uses.find(({ id }) => id === build.id);
             return html`<p>
-                    <b translate="no">${visible(builds.length > 1 ? `${name} (${build.id})` : name)}</b>
+                    <b translate="no">${visible(builds.length > 1 ? `${name} (${t('buildIs', { id: build.id })})` : name)}</b>
                     ${use ? described(use, build, plain, app) : t('loading')}
                 </p>
                 ${build.restartPending.names.includes(plain) && !use?.property?.keptBy
@@ -95,8 +95,8 @@ function described({ failed, property }, build, plain, app) {
     }
     const [profile] = profiled(name);
     const shared = profile ? t('storedFor', { profile: profile.slice(0, -1) }) : t('storedForAll');
-    const origin = profile && profile === app.choice.ownPrefix ? t(property.masked ? 'ownSecret' : 'ownValue') : shared;
-    return html`${t('use.value')} ${value(property.value, property.masked)} <span class="muted">${origin}</span>`;
+    const origin = profile && profile === app.choice.ownPrefix ? t('ownValue') : shared;
+    return html`${t('use.value')} ${value(property.value, property.masked, 'aSecret')} <span class="muted">${origin}</span>`;
 }
 
 /**
@@ -113,7 +113,7 @@ function notStored(build, plain, app) {
     const other = isKnown ? properties.shown(plain).other : undefined;
     const deployed =
         other &&
-        html`${value(other.value ?? null, other.masked)}
+        html`${value(other.value ?? null, other.masked, 'aHiddenValue')}
             <span class="muted">${t('from', { source: sourceName(other.source ?? '') })}</span>`;
     const entries = isKnown ? properties.entries(plain) : [];
     if (!choice.seesAll(plain)) {

@@ -212,7 +212,7 @@ function used({ tried, rejected, isPinned, storedAs, others }, properties) {
         const { value: text, masked, revision } = properties.get(storedAs);
         const [profile] = profiled(storedAs);
         const origin = profile ? t('storedFor', { profile: profile.slice(0, -1) }) : t('storedHere');
-        return html`${revision === 0 ? t('notVisible') : value(text, masked)} <span class="muted">${origin}</span>`;
+        return html`${revision === 0 ? t('notVisible') : value(text, masked, 'aSecret')} <span class="muted">${origin}</span>`;
     }
     return others.length ? others.map(other) : html`<span class="muted">${t('noValue')}</span>`;
 }
@@ -223,7 +223,7 @@ function other({ name, value: text, masked, source }) {
     return source === null
         ? html`<span class="muted">${t('noValue')}</span>`
         : html`<span class="other">
-              ${index || nothing} ${text === undefined ? nothing : value(text, masked)}
+              ${index || nothing} ${text === undefined ? nothing : value(text, masked, 'aHiddenValue')}
               <span class="muted" title=${source}>${t('from', { source: sourceName(source) })}</span>
           </span>`;
 }

@@ -202,7 +202,7 @@ export class PropertyView extends Part {
                   </p>
                   ${isUsed && deployed && !isEnding
                       ? html`<p class="muted">
-                            ${t('replaces')} ${value(deployed.value ?? null, deployed.masked)}
+                            ${t('replaces')} ${value(deployed.value ?? null, deployed.masked, 'aHiddenValue')}
                             ${deployed.source === STORE ? '' : t('from', { source: sourceName(deployed.source ?? '') })}
                         </p>`
                       : nothing}`}
@@ -264,13 +264,13 @@ export class PropertyView extends Part {
                       const property = this.app.properties.get(it);
                       const [profile] = profiled(it);
                       const label = !profile
-                          ? t(isShared ? 'shared' : 'allProfiles')
+                          ? t(isShared ? 'variant.shared' : 'allProfiles')
                           : profile === ownPrefix
-                            ? t('onlyFor', { application: choice.name })
+                            ? t('variant.own')
                             : profile.slice(0, -1);
                       const wins = !showsAll && !other && stored.revision > 0 && stored.name === it;
                       return html`<a href=${addressOf(it)} aria-current=${it === this.name ? 'true' : 'false'}>
-                          <b>${label}</b>
+                          <b>${label}:</b>
                           ${property.revision === 0
                               ? t(session.may('read', it) ? 'notSet' : 'notVisible')
                               : value(property.value, property.masked)}

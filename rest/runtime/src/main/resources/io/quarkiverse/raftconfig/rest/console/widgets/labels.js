@@ -44,10 +44,11 @@ export function links(names, application) {
 /**
  * @param {string | null} text
  * @param {boolean} [masked]
+ * @param {'hidden' | 'aSecret' | 'aHiddenValue'} [mask] the text in place of a masked value. A sentence needs a noun
  */
-export function value(text, masked) {
+export function value(text, masked, mask = 'hidden') {
     if (masked) {
-        return html`<span class="muted">${t('hidden')}</span>`;
+        return html`<span class="muted">${t(mask)}</span>`;
     }
     return text === ''
         ? html`<span class="muted">${t('empty')}</span>`
