@@ -73,6 +73,44 @@ class ConsoleFlagsIT {
     }
 
     @Test
+    void aFlagThatIsSwitchedOnAgainGetsItsPercentageBack() {
+        // given two own flags and a shared one
+        STORE.put("bob", "%orders.flags.express-delivery", "50%");
+        STORE.put("bob", "%orders.flags.gift-cards", "false");
+        STORE.put("bob", "flags.dark-mode", "true");
+        Visitor alice = STORE.visitor("alice").open("#/applications/orders/properties");
+        alice.go("Flags");
+        assertThat(row(alice, "express-delivery")).containsText("for 50 % of the users");
+        assertThat(row(alice, "dark-mode")).containsText("stored for all applications");
+
+        // when she switches the shared one off and on, then there is nothing to save
+        switchOf(alice, "dark-mode").uncheck();
+        alice.sees("1 change is not saved");
+        switchOf(alice, "dark-mode").check();
+        alice.doesNotSee("not saved");
+
+        // when she switches another one off
+        switchOf(alice, "express-delivery").uncheck();
+        save(alice);
+        Assertions.assertThat(STORE.values()).containsEntry("%orders.flags.express-delivery", "false");
+
+        // and somebody else switches it on, in another browser
+        Visitor tina = STORE.visitor("tina").open("#/applications/orders/flags");
+        switchOf(tina, "express-delivery").check();
+        assertThat(row(tina, "express-delivery")).containsText("for 50 % of the users");
+        tina.pictures("flags");
+        save(tina);
+
+        // then it is on for half of the users again
+        Assertions.assertThat(STORE.values()).containsEntry("%orders.flags.express-delivery", "50%");
+        assertThat(switchOf(alice, "express-delivery")).isChecked();
+
+        // and a team can't switch the shared flag for everybody
+        tina.choose("Shared values");
+        assertThat(switchOf(tina, "dark-mode")).isDisabled();
+    }
+
+    @Test
     void importsAFlagdFileAndChoosesAVariant() {
         // given
         Visitor alice = STORE.visitor("alice").open("");
@@ -112,6 +150,20 @@ class ConsoleFlagsIT {
 
     private static Locator switchOf(Visitor visitor) {
         return visitor.page().getByRole(AriaRole.SWITCH);
+    }
+
+    private static Locator row(Visitor visitor, String flag) {
+        return visitor.find(".flags li", "flags." + flag);
+    }
+
+    private static Locator switchOf(Visitor visitor, String flag) {
+        return row(visitor, flag).getByRole(AriaRole.SWITCH);
+    }
+
+    private static void save(Visitor visitor) {
+        visitor.button("Review and save").click();
+        visitor.dialogButton("Save 1 change").click();
+        visitor.sees("saved as revision");
     }
 
     /** Of 100,000. */

@@ -27,7 +27,7 @@ final class Visitor {
 
     /** Longer than a trial, and than a request that times out with its repetition. It costs time only in a test that fails. */
     private static final double PATIENCE_MILLIS = 60_000;
-    private static final Set<String> IN_DOCS = Set.of("overview", "overview-dark", "team", "team-dark");
+    private static final Set<String> IN_DOCS = Set.of("flags", "flags-dark", "overview", "overview-dark", "team", "team-dark");
 
     private final BrowserContext context;
     private final Page page;

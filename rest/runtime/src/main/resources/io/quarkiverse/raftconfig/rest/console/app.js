@@ -26,6 +26,7 @@ import { Properties } from './model/properties.js';
 import { address, addressOf, place } from './navigation/address.js';
 import { BuildChoice } from './navigation/build-choice.js';
 import { Frame } from './navigation/frame.js';
+import { FlagsPage } from './properties/flags-page.js';
 import { PropertiesPage } from './properties/properties-page.js';
 import { secrecy } from './properties/secret-field.js';
 import { badge, banner, paint, tabTitle } from './session/environment.js';
@@ -70,6 +71,7 @@ export class App {
     route = [];
 
     #files = new FilesPage(this);
+    #flags = new FlagsPage(this);
     #news = new ProposalNews(this);
     #unchecked = new UncheckedDialog(this);
     #overview = new OverviewPage(this);
@@ -83,7 +85,8 @@ export class App {
         cluster: new ClusterPage(this),
         files: this.#files,
         setup: this.setup,
-        // Last, because it appears by itself, and must not move the others.
+        // Last, because these appear by themselves, and must not move the others.
+        flags: this.#flags,
         proposals: this.proposals,
     };
     /** @type {ShadowRoot} */
@@ -425,6 +428,7 @@ export class App {
         // Most applications need no approvals, and have a store of their own.
         const isUseful = (/** @type {unknown} */ page) =>
             (page !== this.proposals || proposed > 0) &&
+            (page !== this.#flags || this.#flags.hasFlags) &&
             (page !== this.#overview || this.choice.isShared) &&
             (page !== this.setup || this.setup.isAvailable);
         const pages = Object.entries(this.#pages).filter(([, page]) => page === current || isUseful(page));

@@ -18,11 +18,11 @@ export class DeployedValues extends Part {
     }
 
     async refresh() {
-        const { choice, properties, route, session } = this.app;
+        const { choice, properties, session } = this.app;
         const { status, caller } = session;
         const names = properties.declared;
         // Another application is asked only while the page shows its properties.
-        const isUseless = choice.other ? route[0] !== 'properties' || choice.problem || !choice.build : choice.showsAll;
+        const isUseless = choice.other ? !choice.isListShown || choice.problem || !choice.build : choice.showsAll;
         if (!status || !properties.loaded || isUseless) {
             return;
         }

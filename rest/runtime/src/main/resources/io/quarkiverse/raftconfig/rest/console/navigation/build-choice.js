@@ -45,6 +45,11 @@ export class BuildChoice extends Part {
         return this.other !== undefined && applications.isCurrent === true && !applications.find(this.other.name);
     }
 
+    /** Whether the present page shows values, for which it needs what the build declares. */
+    get isListShown() {
+        return ['properties', 'flags'].includes(this.app.route[0]);
+    }
+
     get #profilesHere() {
         return this.app.session.environment?.application.profiles ?? [];
     }
@@ -130,7 +135,7 @@ export class BuildChoice extends Part {
 
     /** Follows the address and the running applications. */
     refresh() {
-        const { applications, frame, properties, route } = this.app;
+        const { applications, frame, properties } = this.app;
         frame.settle();
         this.other = this.#find(frame.application);
         // The profiles of an earlier version are unknown.
@@ -148,7 +153,7 @@ export class BuildChoice extends Part {
         const instances = applications.find(this.other?.name)?.instances ?? 0;
         this.#isDue ||= instances > this.#instances;
         this.#instances = instances;
-        if (this.#isDue && route[0] === 'properties' && (instances > 0 || !this.other)) {
+        if (this.#isDue && this.isListShown && (instances > 0 || !this.other)) {
             this.#load();
         }
     }
@@ -191,7 +196,7 @@ export class BuildChoice extends Part {
     /** Its part of the bar with the frame. */
     render() {
         const builds = this.other?.builds.map(({ id }) => id) ?? [];
-        const isListShown = this.app.route[0] === 'properties';
+        const { isListShown } = this;
         const chooseBuild = (/** @type {string} */ id) => {
             this.#buildId = id;
             this.refresh();

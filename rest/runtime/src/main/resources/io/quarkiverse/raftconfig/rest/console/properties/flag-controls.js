@@ -1,53 +1,31 @@
 import { html, nothing } from '../lit/lit-html.js';
 import { live } from '../lit/directives/live.js';
 import { t } from '../language/texts.js';
-import { profiled } from '../model/names.js';
+import { isFlag, isOn, lastOn, rulesOf, savedText, share } from '../model/flags.js';
 import { visible, withSigns } from '../widgets/hidden-characters.js';
 
-/** These forms are those of the class `FeatureFlags` of the server. */
-const ON = /^(true|on|yes)$/i;
-const OFF = /^(false|off|no)$/i;
-const PERCENTAGE = /^(\d*[.,]?\d+)\s*%$/;
+/** @typedef {import('../model/flags.js').Rules} Rules */
+
+/** So many changes of a flag are searched for the last value with which it was on. */
+const HISTORY_MAX = 100;
+
+/** @type {Map<string, object>} the flags that the user has switched on and whose history is being read, each with its request */
+const switchingOn = new Map();
 
 /**
- * @typedef {object} Rules a flag in the format of flagd
- * @property {string} state
- * @property {Record<string, unknown>} variants
- * @property {string | null} [defaultVariant]
- * @property {unknown} [description]
- * @property {object} [targeting]
- */
-
-/**
- * Whether an application evaluates the property as a flag, or its stored value is one.
- *
- * @param {import('../model/properties.js').Properties} properties
- * @param {string} name
- */
-export function isFlag(properties, name) {
-    const { value, masked } = properties.get(name);
-    const declarations = properties.declarations(name);
-    if (masked || !profiled(name)[1].startsWith('flags.')) {
-        return false;
-    }
-    return declarations.length
-        ? declarations.every(({ type }) => type.endsWith('.openfeature.Flag'))
-        : share(value ?? '') !== undefined || rulesOf(value ?? '') !== undefined;
-}
-
-/**
- * A switch and a percentage, or what the rules of a flag say. They edit the same text as the field below them.
+ * A switch and a percentage, or what the rules of a flag say. They edit the same draft as the field for its value.
  *
  * @param {import('../app.js').App} app
  * @param {string} name
  * @param {(text: string) => void} edit
  */
-export function flagControls({ drafts, properties }, name, edit) {
+export function flagControls(app, name, edit) {
+    const { drafts, properties } = app;
     const draft = drafts.all.get(name);
     if (!isFlag(properties, name) || draft?.value === null) {
         return nothing;
     }
-    const text = draft?.value ?? properties.get(name).value ?? properties.without(name)?.value ?? '';
+    const text = draft?.value ?? savedText(properties, name);
     const rules = rulesOf(text);
     if (rules) {
         return rulesView(rules, edit);
@@ -56,16 +34,49 @@ export function flagControls({ drafts, properties }, name, edit) {
     if (percent === undefined) {
         return nothing;
     }
-    const toggle = (/** @type {any} */ event) => edit(String(event.target.checked));
-    const move = (/** @type {any} */ event) => edit(`${event.target.value}%`);
+    const set = (/** @type {string} */ value) => {
+        switchingOn.delete(name);
+        edit(value);
+    };
+    const toggle = (/** @type {any} */ event) => (event.target.checked ? switchOn(app, name, edit) : set('false'));
+    const move = (/** @type {any} */ event) => set(`${event.target.value}%`);
     return html`<div class="flag">
         <label>
-            <input type="checkbox" role="switch" .checked=${live(percent > 0)} @change=${toggle} />
+            <input type="checkbox" role="switch" .checked=${live(percent > 0 || switchingOn.has(name))} @change=${toggle} />
             ${t('flag.on')}
         </label>
         <input type="range" min="0" max="100" aria-label=${t('flag.share')} .valueAsNumber=${percent} @input=${move} />
         <output>${text === '' ? t('flag.unset') : t('flag.users', { percent })}</output>
     </div>`;
+}
+
+/**
+ * Gives a flag the value with which it was last on. The history has that value for all users, and after a reload.
+ *
+ * @param {import('../app.js').App} app
+ * @param {string} name
+ * @param {(text: string) => void} edit
+ */
+async function switchOn(app, name, edit) {
+    const { api, properties } = app;
+    const saved = savedText(properties, name);
+    if (isOn(saved) || properties.get(name).revision === 0) {
+        edit(isOn(saved) ? saved : 'true');
+        return;
+    }
+    const request = api.get(`properties/${encodeURIComponent(name)}/history`, {
+        query: { limit: HISTORY_MAX, consistency: app.session.consistency },
+    });
+    switchingOn.set(name, request);
+    // After a failure the flag stays off, because its earlier percentage is unknown.
+    const page = await request.catch((failure) => app.failed(failure));
+    if (switchingOn.get(name) === request) {
+        switchingOn.delete(name);
+        if (page) {
+            edit(lastOn(page.revisions, properties.without(name)?.value));
+        }
+        app.update();
+    }
 }
 
 /**
@@ -101,38 +112,4 @@ function rulesView(rules, edit) {
         ${state === 'DISABLED' ? html`<p class="note">${t('flag.disabled')}</p>` : nothing}
         ${Object.keys(targeting ?? {}).length ? html`<p class="muted">${t('flag.targeted')}</p>` : nothing}
     </div>`;
-}
-
-/**
- * @param {string} text
- * @returns {number | undefined} the percentage of users; undefined if `text` is neither a switch nor a percentage
- */
-function share(text) {
-    const word = text.trim();
-    const number = Number(PERCENTAGE.exec(word)?.[1].replace(',', '.'));
-    return ON.test(word) ? 100 : OFF.test(word) ? 0 : number <= 100 ? number : undefined;
-}
-
-/**
- * @param {string} text
- * @returns {Rules | undefined}
- */
-function rulesOf(text) {
-    try {
-        const flag = JSON.parse(text, keepNumber);
-        return flag?.state && flag.variants && typeof flag.variants === 'object' ? flag : undefined;
-    } catch {
-        return undefined;
-    }
-}
-
-/**
- * JavaScript would round a large number, or change how it is written.
- *
- * @param {string} key
- * @param {unknown} value
- * @param {{ source?: string }} [context] missing in older browsers
- */
-function keepNumber(key, value, context) {
-    return typeof value === 'number' && context?.source ? /** @type {any} */ (JSON).rawJSON(context.source) : value;
 }

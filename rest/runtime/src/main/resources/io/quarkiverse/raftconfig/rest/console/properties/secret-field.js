@@ -1,6 +1,6 @@
 import { html, nothing } from '../lit/lit-html.js';
 import { t } from '../language/texts.js';
-import { isFlag } from './flag-controls.js';
+import { isFlag } from '../model/flags.js';
 
 /**
  * Lets the user replace a secret with a readable value and, in a shared store, store a value as a secret. A store with one
