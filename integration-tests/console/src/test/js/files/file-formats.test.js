@@ -16,6 +16,18 @@ test('without such an ending, the first line that is not a comment decides', asy
     assert.equal(await format('config', Buffer.from('\ufeffa=b', 'utf16le')), 'properties');
 });
 
+test('a .env file is known by its name, or by the word export', async () => {
+    for (const name of ['.env', '.env.production', 'orders.ENV']) {
+        assert.equal(await format(name, 'SHOP_BANNER=Sale'), 'env', name);
+    }
+    assert.equal(await format('variables', '#!/bin/sh\nexport SHOP_BANNER=Sale'), 'env');
+});
+
+test('a name that only looks like that of a .env file does not make one', async () => {
+    assert.equal(await format('.env.yaml', 'a: b'), 'yaml');
+    assert.equal(await format('shop.environment', 'a=b'), 'properties');
+});
+
 test('prose and binary files have no format', async () => {
     assert.equal(await format('notes.txt', 'Call the bank'), undefined);
     assert.equal(await format('shop.backup', 'a=b\0'), undefined);

@@ -8,7 +8,9 @@ const RULES = '{"state":"ENABLED","variants":{"on":true}}';
 /** The history of a flag that has had these values, the oldest first. Null is a removal. */
 function historyOf(...values) {
     const type = (value, old) => (value === null ? 'REMOVE' : old === null ? 'NEW' : 'UPDATE');
-    return values.map((value, i) => ({ type: type(value, values[i - 1] ?? null), value, old: values[i - 1] ?? null })).reverse();
+    return values
+        .map((value, i) => ({ type: type(value, values[i - 1] ?? null), value, old: values[i - 1] ?? null }))
+        .reverse();
 }
 
 test('a switch and a percentage are a share of the users', () => {

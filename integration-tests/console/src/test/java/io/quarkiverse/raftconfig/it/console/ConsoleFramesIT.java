@@ -62,6 +62,24 @@ class ConsoleFramesIT {
     }
 
     @Test
+    void aPreviewSaysWhichPartsOfAFileItCanNotUse() {
+        // when a .env file has a variable that no property matches, then the preview names it
+        Visitor alice = STORE.visitor("alice").open("#/applications/orders/files");
+        alice.upload(".env", "SHOP_BANNER=Sale\nNOBODY_READS=this");
+        assertThat(alice.find(".changes li", "%orders.shop.banner")).isVisible();
+        assertThat(alice.find("h3", "match no known property").locator("+ ul")).hasText("%orders.NOBODY_READS");
+
+        // when she leaves out an object that is not a ConfigMap, then the preview says that it is a part of the file
+        alice.upload("orders.yaml", """
+                {apiVersion: v1, kind: ConfigMap, metadata: {name: orders}, data: {shop.banner: Sale}}
+                ---
+                {apiVersion: v1, kind: Service, metadata: {name: orders}}""");
+        alice.sees("To leave it out");
+        alice.page().getByLabel("Leave out what").check();
+        assertThat(alice.find("h3", "Left out").locator("+ ul")).containsText("The file has the Service orders");
+    }
+
+    @Test
     void aPreviewDoesNotMoveToAnotherFrame() {
         Visitor alice = STORE.visitor("alice").open("#/applications/orders/files");
         alice.upload("pricing.currency=USD");
@@ -154,6 +172,7 @@ class ConsoleFramesIT {
 
         // then she sees the own, shared, deployed and default values, but none from the environment
         assertThat(tina.page()).hasURL(Pattern.compile("#/applications/orders/properties$"));
+        assertThat(tina.page().locator(".environment b")).hasText("production");
         assertThat(tina.page().locator("#application option")).hasText(new String[] { "Shared values", "orders" });
         assertThat(tina.line("currency")).containsText(Pattern.compile("CHF\\s+shared"));
         assertThat(tina.line("banner")).containsText(Pattern.compile("Welcome\\s+from application.properties"));

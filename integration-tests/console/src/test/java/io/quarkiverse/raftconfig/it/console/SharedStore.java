@@ -64,6 +64,7 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
             member.set(SETTING + "rights.prefixes.\"%orders.\".write", "orders");
             member.set(SETTING + "rights.applications.own", "team-{application}");
             member.set(SETTING + "secrets.key", KEY);
+            member.set(SETTING + "store-name", "production");
             member.set(SETTING + "console.color", "#b3261e");
             ROLES.forEach((user, roles) -> {
                 member.set("quarkus.security.users.embedded.users." + user, "of " + user);

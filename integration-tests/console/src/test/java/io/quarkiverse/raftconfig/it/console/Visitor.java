@@ -154,8 +154,12 @@ final class Visitor {
 
     /** Chooses a file with these properties on the page for files. */
     void upload(String properties) {
-        page.locator("input[type=file]").first().setInputFiles(
-                new FilePayload("application.properties", "text/plain", properties.getBytes(StandardCharsets.UTF_8)));
+        upload("application.properties", properties);
+    }
+
+    void upload(String fileName, String content) {
+        page.locator("input[type=file]").first()
+                .setInputFiles(new FilePayload(fileName, "text/plain", content.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Finds a property and selects it. */

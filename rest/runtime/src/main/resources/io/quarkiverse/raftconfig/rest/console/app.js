@@ -29,9 +29,10 @@ import { Frame } from './navigation/frame.js';
 import { FlagsPage } from './properties/flags-page.js';
 import { PropertiesPage } from './properties/properties-page.js';
 import { secrecy } from './properties/secret-field.js';
-import { badge, banner, paint, tabTitle } from './session/environment.js';
+import { badge, banner, paint } from './session/environment.js';
 import { loginPage } from './session/login-page.js';
 import { Session } from './session/session.js';
+import { tabTitle } from './session/store-name.js';
 import { visible } from './widgets/hidden-characters.js';
 import { problem } from './widgets/labels.js';
 

@@ -105,8 +105,9 @@ export class BeanFailures extends Part {
             const place = failed.place.replace(PACKAGE, '');
             return html`<section class="failure">
                 <p title=${failed.place}>
-                    <b translate="no">${visible(hasBuilds ? `${application} (${t('buildIs', { id: build.id })})` : application)}</b>:
-                    ${visible(t('hasFailed', { place, count: instances, n: build.instances }))}
+                    <b translate="no"
+                        >${visible(hasBuilds ? `${application} (${t('buildIs', { id: build.id })})` : application)}</b
+                    >: ${visible(t('hasFailed', { place, count: instances, n: build.instances }))}
                 </p>
                 <p class="muted"><code translate="no">${visible(failed.reason)}</code></p>
                 ${index < CAUSES_MAX

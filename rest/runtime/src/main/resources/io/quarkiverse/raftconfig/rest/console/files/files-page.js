@@ -49,6 +49,7 @@ const forget = (/** @type {any} */ event) => (event.target.value = '');
  * @property {import('../widgets/change-list.js').Change[]} changes
  * @property {any[]} [skipped]
  * @property {string[]} [missingSecrets]
+ * @property {string[]} [unresolvedVariables] environment variables that set no known property
  * @property {Drift[]} [drift]
  *
  * @typedef {object} Drift what somebody else has done to a property that the file would change
@@ -68,6 +69,25 @@ function driftLine({ name, kind, by = '', comment, application = '', source = ''
             : t(`drift.${kind}`, { by: person(by) })}
         ${comment ? html`<q>${visible(comment)}</q>` : nothing}
     </li>`;
+}
+
+/** @param {any} skipped a property that the import leaves out, or a part of the file, which the server calls `body` */
+function skippedLine(skipped) {
+    const what = skipped.name === 'body' ? t('theFile') : html`<code translate="no">${skipped.name}</code>`;
+    return html`<li>${what} ${reasonText({ ...skipped, message: skipped.reason })}</li>`;
+}
+
+/**
+ * @param {string} title the name of a text
+ * @param {string[]} names
+ */
+function nameList(title, names) {
+    return names.length
+        ? html`<h3>${t(title)}</h3>
+              <ul>
+                  ${names.map((name) => html`<li><code translate="no">${visible(name)}</code></li>`)}
+              </ul>`
+        : nothing;
 }
 
 /** Imports properties from a file, after a look at the differences, and exports them. */
@@ -384,7 +404,7 @@ export class FilesPage extends Part {
      * @param {Import} wanted
      * @param {Preview} preview
      */
-    #difference(wanted, { changes, skipped = [], missingSecrets = [], drift = [] }) {
+    #difference(wanted, { changes, skipped = [], missingSecrets = [], unresolvedVariables = [], drift = [] }) {
         const objection = this.app.frame.objection(changes);
         return html`${drift.length
                 ? html`<h3>${t(wanted.overwrite ? 'driftOverwritten' : 'driftKept')}</h3>
@@ -399,20 +419,10 @@ export class FilesPage extends Part {
             ${skipped.length
                 ? html`<h3>${t('skipped')}</h3>
                       <ul>
-                          ${skipped.map(
-                              (it) =>
-                                  html`<li>
-                                      <code translate="no">${it.name}</code> ${reasonText({ ...it, message: it.reason })}
-                                  </li>`,
-                          )}
+                          ${skipped.map(skippedLine)}
                       </ul>`
                 : nothing}
-            ${missingSecrets.length
-                ? html`<h3>${t('missingSecrets')}</h3>
-                      <ul>
-                          ${missingSecrets.map((name) => html`<li><code translate="no">${name}</code></li>`)}
-                      </ul>`
-                : nothing}
+            ${nameList('unresolvedVariables', unresolvedVariables)} ${nameList('missingSecrets', missingSecrets)}
             ${changes.length
                 ? whyField(this.app.session.caller.name, wanted.comment, (comment) => (wanted.comment = comment))
                 : nothing}

@@ -226,7 +226,8 @@ export const texts = {
         'flag.targeted': 'A rule of this flag can choose another variant for some users.',
         'flag.similar': 'This creates a new flag. Did you mean {name}?',
         'flag.export': 'Flags for flagd',
-        'flags.hint': 'A change takes effect when you save it. A flag that you switch on again gets its earlier percentage back.',
+        'flags.hint':
+            'A change takes effect when you save it. A flag that you switch on again gets its earlier percentage back.',
         'flags.none': 'There are no flags yet. To create one, add a property whose name begins with “flags.”.',
         'flags.overridden': 'The stored value has no effect, because {source} overrides it.',
         unchecked: 'Not checked, because there was no answer: {applications}.',
@@ -454,8 +455,9 @@ export const texts = {
         added: '{node} was added.',
 
         import: 'Import',
-        dropHint: 'Drop a file here, or choose one: .properties, .yaml or .json, also a Kubernetes ConfigMap',
-        fileUnknown: '{name} can’t be imported. These files can: .properties, .yaml, .json, and a ConfigMap of Kubernetes.',
+        dropHint: 'Drop a file here, or choose one: .properties, .yaml, .json or .env, also a Kubernetes ConfigMap',
+        fileUnknown:
+            '{name} can’t be imported. These files can: .properties, .yaml, .json, .env, and a ConfigMap of Kubernetes.',
         replace: 'Remove the properties that the file does not have',
         skip: 'Leave out what can’t be stored',
         keepSecrets: 'Keep the secrets that are already stored',
@@ -487,6 +489,7 @@ export const texts = {
         'drift.OVERRIDDEN': 'Set in {source} for the deployment of {application}',
         'drift.UNKNOWN': 'New, or removed before the history begins',
         missingSecrets: 'Secrets that still need a value',
+        unresolvedVariables: 'Variables that match no known property, and keep their names',
         skipped: 'Left out',
         theFile: 'The file',
         lineTab: 'Line {n} begins with a tab. YAML only accepts blanks there.',
@@ -632,7 +635,8 @@ export const texts = {
             'Running instances have the profile {profiles}. They read other values from this file than those for prod: {names}',
         'reason.file-looks-like-yaml': 'looks like YAML',
         'reason.file-looks-like-env': 'looks like a .env file',
-        'reason.file-has-other-object': 'has the {kind} {name} in document {document}. Only a ConfigMap with data can be imported',
+        'reason.file-has-other-object':
+            'has the {kind} {name} in document {document}. Only a ConfigMap with data can be imported',
         'reason.file-is-listing': 'is a response that describes properties',
         'reason.file-for-other-profiles': 'has only properties for other profiles than {profiles}',
         'reason.file-for-some-profiles':
@@ -896,7 +900,8 @@ export const texts = {
         'flag.targeted': 'Eine Regel dieses Flags kann für manche Benutzer eine andere Variante wählen.',
         'flag.similar': 'Das legt ein neues Flag an. Meinst du {name}?',
         'flag.export': 'Flags für flagd',
-        'flags.hint': 'Eine Änderung gilt, sobald du sie speicherst. Ein Flag, das du wieder einschaltest, bekommt seinen früheren Anteil zurück.',
+        'flags.hint':
+            'Eine Änderung gilt, sobald du sie speicherst. Ein Flag, das du wieder einschaltest, bekommt seinen früheren Anteil zurück.',
         'flags.none': 'Es gibt noch keine Flags. Lege dafür einen Wert an, dessen Name mit „flags.“ beginnt.',
         'flags.overridden': 'Der gespeicherte Wert wirkt nicht. Vorrang hat: {source}.',
         unchecked: 'Nicht geprüft, weil keine Antwort kam: {applications}.',
@@ -1128,9 +1133,10 @@ export const texts = {
         added: '{node} wurde aufgenommen.',
 
         import: 'Importieren',
-        dropHint: 'Datei hierher ziehen oder auswählen: .properties, .yaml oder .json, auch eine ConfigMap von Kubernetes',
+        dropHint:
+            'Datei hierher ziehen oder auswählen: .properties, .yaml, .json oder .env, auch eine ConfigMap von Kubernetes',
         fileUnknown:
-            '{name} lässt sich nicht importieren. Möglich sind .properties, .yaml, .json und eine ConfigMap von Kubernetes.',
+            '{name} lässt sich nicht importieren. Möglich sind .properties, .yaml, .json, .env und eine ConfigMap von Kubernetes.',
         replace: 'Werte entfernen, die nicht in der Datei stehen',
         skip: 'Auslassen, was sich nicht speichern lässt',
         keepSecrets: 'Bereits gespeicherte geheime Werte behalten',
@@ -1162,6 +1168,7 @@ export const texts = {
         'drift.OVERRIDDEN': 'In {source} für die Installation von {application} gesetzt',
         'drift.UNKNOWN': 'Neu, oder vor Beginn des Verlaufs entfernt',
         missingSecrets: 'Geheime Werte, die noch fehlen',
+        unresolvedVariables: 'Variablen, die zu keinem bekannten Wert passen und ihren Namen behalten',
         skipped: 'Ausgelassen',
         theFile: 'Die Datei',
         lineTab: 'Zeile {n} beginnt mit einem Tabulator. YAML erlaubt dort nur Leerzeichen.',
@@ -1311,7 +1318,8 @@ export const texts = {
             'Laufende Instanzen haben das Profil {profiles}. Sie lesen aus dieser Datei andere Werte als die für prod: {names}',
         'reason.file-looks-like-yaml': 'sieht aus wie YAML',
         'reason.file-looks-like-env': 'sieht aus wie eine .env-Datei',
-        'reason.file-has-other-object': 'enthält {kind} {name} in Dokument {document}. Nur eine ConfigMap mit Daten lässt sich importieren',
+        'reason.file-has-other-object':
+            'enthält {kind} {name} in Dokument {document}. Nur eine ConfigMap mit Daten lässt sich importieren',
         'reason.file-is-listing': 'ist eine Antwort, die Werte beschreibt',
         'reason.file-for-other-profiles': 'hat nur Werte für andere Profile als {profiles}',
         'reason.file-for-some-profiles':

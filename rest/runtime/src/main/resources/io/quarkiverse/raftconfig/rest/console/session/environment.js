@@ -1,5 +1,6 @@
 import { html, nothing } from '../lit/lit-html.js';
 import { t } from '../language/texts.js';
+import { nameOfStore } from './store-name.js';
 
 /**
  * @typedef {object} Environment what this page changes
@@ -8,15 +9,6 @@ import { t } from '../language/texts.js';
  * @property {string} [storeName]
  */
 
-/**
- * The name of the store, or else its profiles. The name of its application is only the profile of its own properties.
- *
- * @param {Environment} environment
- */
-function nameOfStore({ application: { name, profiles }, storeName }) {
-    return storeName ?? profiles.filter((it) => it !== name).join(', ');
-}
-
 /** @param {Environment} environment */
 export function badge(environment) {
     const { application, clusterId } = environment;
@@ -24,14 +16,6 @@ export function badge(environment) {
         <b>${nameOfStore(environment)}</b> ${application.name}
         ${clusterId ? html`<span title=${clusterId}>${t('clusterIs', { id: clusterId.slice(0, 8) })}</span>` : ''}
     </p>`;
-}
-
-/**
- * @param {Environment} environment
- * @param {string} [name] of the application in the frame
- */
-export function tabTitle(environment, name = environment.application.name) {
-    return `${nameOfStore(environment)} · ${name} – ${t('title')}`;
 }
 
 /**
