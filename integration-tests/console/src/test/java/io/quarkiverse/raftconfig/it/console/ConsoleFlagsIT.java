@@ -9,6 +9,7 @@ import java.util.Base64;
 import java.util.BitSet;
 
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -40,6 +41,11 @@ class ConsoleFlagsIT {
         // A first check may take longer than a write waits for it.
         await().atMost(Cluster.START_TIMEOUT).until(
                 () -> STORE.put("alice", "%orders.flags.first?dryRun=true", "true").path("effect").asText().equals("live"));
+    }
+
+    @AfterEach
+    void removeTheFlags() {
+        STORE.values().keySet().forEach(name -> STORE.request("alice", "DELETE", "properties/" + name));
     }
 
     @Test

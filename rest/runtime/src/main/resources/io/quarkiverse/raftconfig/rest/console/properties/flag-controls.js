@@ -34,6 +34,7 @@ export function flagControls(app, name, edit) {
     if (percent === undefined) {
         return nothing;
     }
+    const isChecked = percent > 0 || switchingOn.has(name);
     const set = (/** @type {string} */ value) => {
         switchingOn.delete(name);
         edit(value);
@@ -42,8 +43,8 @@ export function flagControls(app, name, edit) {
     const move = (/** @type {any} */ event) => set(`${event.target.value}%`);
     return html`<div class="flag">
         <label>
-            <input type="checkbox" role="switch" .checked=${live(percent > 0 || switchingOn.has(name))} @change=${toggle} />
-            ${t('flag.on')}
+            <input type="checkbox" role="switch" aria-label=${t('flag.on')} .checked=${live(isChecked)} @change=${toggle} />
+            <span class="state">${t(isChecked ? 'flag.on' : 'flag.off')}</span>
         </label>
         <input type="range" min="0" max="100" aria-label=${t('flag.share')} .valueAsNumber=${percent} @input=${move} />
         <output>${text === '' ? t('flag.unset') : t('flag.users', { percent })}</output>
