@@ -15,17 +15,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config apply orders.properties --app orders", "raft-config apply .env --app orders --mode merge --dry-run" }, description = "Make the store equal to a file. Shows the changes, and asks.", footer = """
+@Command(header = { "raft-config apply orders.properties --app orders",
+        "raft-config apply .env --app orders --mode merge --dry-run" }, description = "Make the store equal to a file. Shows the changes, and asks.", footer = """
 
-        The source is the path of the file in its Git repository, and the history gets the commit.
-        Secrets that the store has are kept, except in a list that changes.
+                The source is the path of the file in its Git repository, and the history gets the commit.
+                Secrets that the store has are kept, except in a list that changes.
 
-        A changed value is always found as drift, but only the history can name a removal. If the
-        history no longer has the revision in which
-          - somebody changed or removed a property of this source: each name in the file that the store
-            lacks is reported. If these names are only new, apply once with --drift=overwrite;
-          - somebody removed a property that this source never wrote: it is created again;
-          - a temporary value ended: the end counts as a change by hand.""")
+                A changed value is always found as drift, but only the history can name a removal. If the
+                history no longer has the revision in which
+                  - somebody changed or removed a property of this source: each name in the file that the store
+                    lacks is reported. If these names are only new, apply once with --drift=overwrite;
+                  - somebody removed a property that this source never wrote: it is created again;
+                  - a temporary value ended: the end counts as a change by hand.""")
 final class ApplyCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "A .properties, .yaml, .json or .env file, or ConfigMaps. - is standard input.")
     Path file = Path.of("");

@@ -13,7 +13,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config approve 42", "raft-config approve 42 --dry-run" }, description = "Approve the proposal of somebody else. Shows it, and asks.")
+@Command(header = { "raft-config approve 42",
+        "raft-config approve 42 --dry-run" }, description = "Approve the proposal of somebody else. Shows it, and asks.")
 final class ApproveCommand implements Runnable {
     @Parameters(paramLabel = "PROPOSAL", description = "The number of the proposal.")
     long number;

@@ -18,7 +18,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config backup config.backup", "raft-config backup - | gzip > config.backup.gz" }, description = "Save the whole store to a file. For administrators.", footer = "%nThe file contains secrets, so only you can read it.")
+@Command(header = { "raft-config backup config.backup",
+        "raft-config backup - | gzip > config.backup.gz" }, description = "Save the whole store to a file. For administrators.", footer = "%nThe file contains secrets, so only you can read it.")
 final class BackupCommand implements Runnable {
     @Parameters(paramLabel = "FILE", description = "A file that does not exist yet. - is standard output.")
     Path file = Path.of("");

@@ -33,18 +33,19 @@ import picocli.CommandLine.ScopeType;
 
 /** One run of {@code raft-config}: the options that all commands have, and what these select. */
 @Command(name = "raft-config", versionProvider = CommandContext.Version.class, synopsisSubcommandLabel = "COMMAND", header = {
-        "raft-config set greeting Hello --app orders", "raft-config list --app orders" }, description = "Reads and changes the properties of a store, through its HTTP API.", footer = """
+        "raft-config set greeting Hello --app orders",
+        "raft-config list --app orders" }, description = "Reads and changes the properties of a store, through its HTTP API.", footer = """
 
-        Stores are named in ~/.config/raft-config/stores.properties, or in the file RAFT_CONFIG_STORES:
-          default=staging
-          staging.url=https://a.example.com,https://b.example.com
-          staging.user=ann
-          staging.ca-file=/etc/ssl/acme.pem
+                Stores are named in ~/.config/raft-config/stores.properties, or in the file RAFT_CONFIG_STORES:
+                  default=staging
+                  staging.url=https://a.example.com,https://b.example.com
+                  staging.user=ann
+                  staging.ca-file=/etc/ssl/acme.pem
 
-        Variables override the file: RAFT_CONFIG_STAGING_URL, _USER, _CA_FILE.
-        Credentials come from RAFT_CONFIG_STAGING_PASSWORD or _ACCESS_TOKEN, from login, or from a prompt.
-        Without the name of a store, as in RAFT_CONFIG_PASSWORD, a variable applies to all stores.
-        A proxy comes from https_proxy or http_proxy, and no_proxy.""")
+                Variables override the file: RAFT_CONFIG_STAGING_URL, _USER, _CA_FILE.
+                Credentials come from RAFT_CONFIG_STAGING_PASSWORD or _ACCESS_TOKEN, from login, or from a prompt.
+                Without the name of a store, as in RAFT_CONFIG_PASSWORD, a variable applies to all stores.
+                A proxy comes from https_proxy or http_proxy, and no_proxy.""")
 final class CommandContext {
     private static final int PAGE = 1000;
 

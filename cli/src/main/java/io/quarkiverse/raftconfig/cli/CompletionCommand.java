@@ -9,7 +9,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-@Command(header = { "source <(raft-config completion)", "raft-config completion > ~/.local/share/bash-completion/completions/raft-config" }, description = "Print the completion for bash and zsh.")
+@Command(header = { "source <(raft-config completion)",
+        "raft-config completion > ~/.local/share/bash-completion/completions/raft-config" }, description = "Print the completion for bash and zsh.")
 final class CompletionCommand implements Runnable {
     @Spec
     @Nullable

@@ -18,7 +18,9 @@ import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 final class EffectiveValues {
     /** SmallRye Config names the source of a file after its URL. */
     private static final Pattern FILE = Pattern.compile(".*[=/:]([^=/:?]+)(?:\\?.*)?]");
-    /** An instance does not report directories. These are the ordinals of {@code config/application.properties} and its YAML. */
+    /**
+     * An instance does not report directories. These are the ordinals of {@code config/application.properties} and its YAML.
+     */
     private static final Set<String> ORDINALS_OF_CONFIG_DIRECTORY = Set.of("260", "265");
 
     /** The sources with the defaults of the code, and of Quarkus. */
@@ -41,7 +43,8 @@ final class EffectiveValues {
     Json read(String prefix) {
         Json build = build();
         Json schema = context.store()
-                .send(Request.get("applications", application, "schema").with("build", build.text("id")).withoutTimeout()).json();
+                .send(Request.get("applications", application, "schema").with("build", build.text("id")).withoutTimeout())
+                .json();
         if (!schema.has("deployed")) {
             context.terminal().note(application + " does not report the values of its files, so only stored ones are shown.");
         }
@@ -100,7 +103,8 @@ final class EffectiveValues {
     static String origin(Json property) {
         String origin = switch (property.text("origin")) {
             case "own" -> "its own stored value";
-            case "shared" -> "a shared value" + (property.text("storedAs").startsWith("%") ? ", " + property.text("storedAs") : "");
+            case "shared" ->
+                "a shared value" + (property.text("storedAs").startsWith("%") ? ", " + property.text("storedAs") : "");
             case "default" -> "a default";
             default -> ValueFormat.source(property.text("source"));
         };

@@ -25,6 +25,7 @@ record ErrorHandler(
     /** The commands of similar tools, with ours. */
     private static final Map<String, String> SYNONYMS = Map.of("delete", "unset", "del", "unset", "rm", "unset", "remove",
             "unset", "put", "set", "write", "set", "read", "get", "ls", "list", "import", "apply");
+
     @Override
     public int execute(ParseResult parsed) {
         try {
@@ -55,7 +56,8 @@ record ErrorHandler(
         List<String> lines = new ArrayList<>();
         if (error instanceof UnmatchedArgumentException unmatched) {
             lines.add(withoutValues(unmatched));
-            Stream.concat(synonym(unmatched), unmatched.getSuggestions().stream()).limit(1).forEach(it -> lines.add("Did you mean " + it + "?"));
+            Stream.concat(synonym(unmatched), unmatched.getSuggestions().stream()).limit(1)
+                    .forEach(it -> lines.add("Did you mean " + it + "?"));
         } else {
             lines.add(error.getMessage() + ".");
         }
@@ -94,7 +96,8 @@ record ErrorHandler(
 
     private int report(CommandFailure failure) {
         if (!failure.problem().isMissing()) {
-            context.terminal().note(ProblemReport.of(OwnNames.shorten(failure.problem(), context.application), context.remedies()));
+            context.terminal()
+                    .note(ProblemReport.of(OwnNames.shorten(failure.problem(), context.application), context.remedies()));
             context.show(failure.problem(), List::of);
         }
         context.terminal().note(failure.lines());

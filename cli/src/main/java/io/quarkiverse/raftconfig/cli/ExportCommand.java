@@ -16,10 +16,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config export orders.properties --app orders", "raft-config export --app orders --format yaml" }, description = "Write properties to a file, without the values of secrets.")
+@Command(header = { "raft-config export orders.properties --app orders",
+        "raft-config export --app orders --format yaml" }, description = "Write properties to a file, without the values of secrets.")
 final class ExportCommand implements Runnable {
     /** A file without properties, in any format. That of flagd names its schema. */
-    private static final Pattern EMPTY = Pattern.compile("[\\s{}]*+(\"?\\$schema\"?\\s*:\\s*\\S+\\s*)?(\"?flags\"?\\s*:[\\s{}]*)?");
+    private static final Pattern EMPTY = Pattern
+            .compile("[\\s{}]*+(\"?\\$schema\"?\\s*:\\s*\\S+\\s*)?(\"?flags\"?\\s*:[\\s{}]*)?");
 
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "The file to create or replace. Default: -, which is standard output.")
     @Nullable

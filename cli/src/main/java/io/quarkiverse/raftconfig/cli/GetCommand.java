@@ -8,7 +8,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config get greeting --app orders", "raft-config get max-items --app orders --effective" }, description = "Print the value of a property.", footer = "%nA value of one line gets a line break. A file or a pipe gets any other value exactly as it is.%nA terminal gets control characters as escapes.")
+@Command(header = { "raft-config get greeting --app orders",
+        "raft-config get max-items --app orders --effective" }, description = "Print the value of a property.", footer = "%nA value of one line gets a line break. A file or a pipe gets any other value exactly as it is.%nA terminal gets control characters as escapes.")
 final class GetCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the property.")
     String name = "";

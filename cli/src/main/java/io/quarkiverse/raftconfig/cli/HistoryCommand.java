@@ -15,7 +15,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config history --app orders", "raft-config history greeting --app orders" }, description = "Show who has changed what, the newest revision first.")
+@Command(header = { "raft-config history --app orders",
+        "raft-config history greeting --app orders" }, description = "Show who has changed what, the newest revision first.")
 final class HistoryCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Only this property.")
     @Nullable

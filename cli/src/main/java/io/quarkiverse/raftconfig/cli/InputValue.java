@@ -27,7 +27,8 @@ final class InputValue {
         Terminal terminal = context.terminal();
         byte[] value = terminal.inputKind().get() == StreamKind.TERMINAL ? typed(terminal) : piped(context);
         if (value.length == 0) {
-            throw CommandFailure.usage("Standard input is empty, so nothing was changed. For an empty value, pass '' as VALUE.");
+            throw CommandFailure
+                    .usage("Standard input is empty, so nothing was changed. For an empty value, pass '' as VALUE.");
         }
         String text = new String(value, StandardCharsets.UTF_8);
         if (PADDED.matcher(text).matches()) {

@@ -19,7 +19,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config list --app orders", "raft-config list --app orders --effective" }, description = "List properties.")
+@Command(header = { "raft-config list --app orders",
+        "raft-config list --app orders --effective" }, description = "List properties.")
 final class ListCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Only names that begin with this.")
     @Nullable
@@ -55,7 +56,8 @@ final class ListCommand implements Runnable {
     /** A property that begins later is not among the properties yet. */
     private List<Json> plans() {
         return read.revision != null ? List.of()
-                : OwnNames.shorten(context.store().send(read.addTo(context.request("GET", "plans")).with("prefix", prefix)).json(),
+                : OwnNames.shorten(
+                        context.store().send(read.addTo(context.request("GET", "plans")).with("prefix", prefix)).json(),
                         context.application).list("plans");
     }
 
@@ -76,7 +78,8 @@ final class ListCommand implements Runnable {
         Table table = new Table("NAME", "VALUE", "FROM");
         for (Json property : values.list("properties")) {
             // There can be hundreds of these.
-            boolean isDefaultOfQuarkus = property.text("origin").equals("default") && property.text("name").startsWith("quarkus.");
+            boolean isDefaultOfQuarkus = property.text("origin").equals("default")
+                    && property.text("name").startsWith("quarkus.");
             if (prefix != null || !isDefaultOfQuarkus) {
                 table.add(property.text("name"),
                         property.has("masked") && property.has("source") ? "(hidden)" : ValueFormat.cell(property),

@@ -6,7 +6,8 @@ import io.quarkiverse.raftconfig.cli.client.DeviceLogin;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import picocli.CommandLine.Command;
 
-@Command(header = { "raft-config logout", "raft-config logout --store production" }, description = "End the session of login, and remove its tokens.")
+@Command(header = { "raft-config logout",
+        "raft-config logout --store production" }, description = "End the session of login, and remove its tokens.")
 final class LogoutCommand implements Runnable {
     private final CommandContext context;
 

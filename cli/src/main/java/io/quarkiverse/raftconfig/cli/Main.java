@@ -25,7 +25,7 @@ public final class Main {
     public static void main(String[] arguments) {
         // Picocli would load these classes for converters that no option needs.
         System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
-        Terminal terminal = new Terminal(System.in, 
+        Terminal terminal = new Terminal(System.in,
                 new PrintStream(new FileOutputStream(FileDescriptor.out), false, StandardCharsets.UTF_8),
                 writer(new FileOutputStream(FileDescriptor.err)), new SystemKeyboard(), () -> StreamKind.of(0),
                 () -> StreamKind.of(1));

@@ -6,7 +6,8 @@ import io.quarkiverse.raftconfig.cli.report.PlanReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config plans --app orders", "raft-config plans shop." }, description = "List the changes that begin later, and the ends of temporary values.")
+@Command(header = { "raft-config plans --app orders",
+        "raft-config plans shop." }, description = "List the changes that begin later, and the ends of temporary values.")
 final class PlansCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Only names that begin with this.")
     @Nullable

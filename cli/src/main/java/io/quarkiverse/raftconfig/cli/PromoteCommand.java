@@ -11,10 +11,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config promote staging production --app orders", "raft-config promote staging production --app orders --prefix shop. --dry-run" }, description = "Copy properties from one store to another. Shows the changes, and asks.", footer = """
+@Command(header = { "raft-config promote staging production --app orders",
+        "raft-config promote staging production --app orders --prefix shop. --dry-run" }, description = "Copy properties from one store to another. Shows the changes, and asks.", footer = """
 
-        Secrets, log levels and temporary values are not copied. Secrets that TO lacks are listed.
-        The source is "promotion", so a value that was set in TO in any other way is drift.""")
+                Secrets, log levels and temporary values are not copied. Secrets that TO lacks are listed.
+                The source is "promotion", so a value that was set in TO in any other way is drift.""")
 final class PromoteCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "FROM", description = "A store, such as staging.")
     String from = "";

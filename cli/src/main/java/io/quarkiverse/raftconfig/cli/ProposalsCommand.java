@@ -8,7 +8,8 @@ import io.quarkiverse.raftconfig.cli.report.ProposalReport;
 import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import picocli.CommandLine.Command;
 
-@Command(header = { "raft-config proposals", "raft-config proposals --app orders" }, description = "List the changes that wait for approval.")
+@Command(header = { "raft-config proposals",
+        "raft-config proposals --app orders" }, description = "List the changes that wait for approval.")
 final class ProposalsCommand implements Runnable {
     private final CommandContext context;
 

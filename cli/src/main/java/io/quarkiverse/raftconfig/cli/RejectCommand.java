@@ -9,7 +9,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config reject 42 -m 'Not before Monday'", "raft-config reject 42" }, description = "Reject a proposal, or withdraw your own.")
+@Command(header = { "raft-config reject 42 -m 'Not before Monday'",
+        "raft-config reject 42" }, description = "Reject a proposal, or withdraw your own.")
 final class RejectCommand implements Runnable {
     @Parameters(paramLabel = "PROPOSAL", description = "The number of the proposal.")
     long number;

@@ -11,17 +11,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config restore config.backup --dry-run", "raft-config restore config.backup --store new" }, description = "Restore a backup into a store to which nothing was written. For administrators.", footer = """
+@Command(header = { "raft-config restore config.backup --dry-run",
+        "raft-config restore config.backup --store new" }, description = "Restore a backup into a store to which nothing was written. For administrators.", footer = """
 
-        If the store rejects the backup, because
-          - the file is invalid: use an intact one, or the later version that wrote it;
-          - it needs a feature level: raise that level;
-          - the store has data: unless that is this backup, start with empty data directories;
-          - it is too large: raise quarkus.http.limits.max-body-size or limits.value-size;
-          - of names or values: permit them in names.protected, or use the build that wrote them;
-          - of a key id: give all nodes that key, as secrets.key or in secrets.previous-keys;
-          - the store is full: raise limits.properties or limits.state-size on all nodes.
-        After an unknown outcome, the revision of the store is 0 unless the backup was restored.""")
+                If the store rejects the backup, because
+                  - the file is invalid: use an intact one, or the later version that wrote it;
+                  - it needs a feature level: raise that level;
+                  - the store has data: unless that is this backup, start with empty data directories;
+                  - it is too large: raise quarkus.http.limits.max-body-size or limits.value-size;
+                  - of names or values: permit them in names.protected, or use the build that wrote them;
+                  - of a key id: give all nodes that key, as secrets.key or in secrets.previous-keys;
+                  - the store is full: raise limits.properties or limits.state-size on all nodes.
+                After an unknown outcome, the revision of the store is 0 unless the backup was restored.""")
 final class RestoreCommand implements Runnable {
     @Parameters(paramLabel = "FILE", description = "The backup. - is standard input.")
     Path file = Path.of("");

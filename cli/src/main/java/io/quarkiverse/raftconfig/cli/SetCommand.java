@@ -14,7 +14,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config set greeting Hello --app orders", "raft-config set bank.key --app orders --secret < key.txt" }, description = "Set a property.")
+@Command(header = { "raft-config set greeting Hello --app orders",
+        "raft-config set bank.key --app orders --secret < key.txt" }, description = "Set a property.")
 final class SetCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the property.")
     String name = "";
@@ -60,7 +61,8 @@ final class SetCommand implements Runnable {
         StoreClient store = context.store();
         Request request = context.request("PUT", "properties", name)
                 .with("secret", isSecret || isNotSecret ? String.valueOf(isSecret) : null)
-                .body("text/plain;charset=UTF-8", isFromInput || value == null ? InputValue.read(context) : value.getBytes(StandardCharsets.UTF_8));
+                .body("text/plain;charset=UTF-8",
+                        isFromInput || value == null ? InputValue.read(context) : value.getBytes(StandardCharsets.UTF_8));
         if (isFromInput || isNotSecret) {
             // The store overwrites a secret only with If-Match.
             revision(store).ifPresent(request::ifMatch);

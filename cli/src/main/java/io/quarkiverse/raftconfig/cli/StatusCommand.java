@@ -12,7 +12,8 @@ import io.quarkiverse.raftconfig.cli.client.Response;
 import io.quarkiverse.raftconfig.cli.report.StatusReport;
 import picocli.CommandLine.Command;
 
-@Command(header = { "raft-config status", "raft-config status --store production --app orders" }, description = "Show the members of the store, and the running applications.", footer = "%nThe exit code is 3 if the store has no leader.")
+@Command(header = { "raft-config status",
+        "raft-config status --store production --app orders" }, description = "Show the members of the store, and the running applications.", footer = "%nThe exit code is 3 if the store has no leader.")
 final class StatusCommand implements Callable<Integer> {
     private final CommandContext context;
 

@@ -14,7 +14,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config token create --app orders", "raft-config token list --app orders" }, description = "Manage the tokens with which an application follows the store. Needs --app.", synopsisSubcommandLabel = "COMMAND")
+@Command(header = { "raft-config token create --app orders",
+        "raft-config token list --app orders" }, description = "Manage the tokens with which an application follows the store. Needs --app.", synopsisSubcommandLabel = "COMMAND")
 final class TokenCommand {
     private final CommandContext context;
 
@@ -22,7 +23,8 @@ final class TokenCommand {
         this.context = context;
     }
 
-    @Command(header = { "raft-config token create --app orders", "raft-config token create --app orders --profile prod,eu -m 'For Frankfurt'" }, description = "Create a token, and print it. The store can't show it again.")
+    @Command(header = { "raft-config token create --app orders",
+            "raft-config token create --app orders --profile prod,eu -m 'For Frankfurt'" }, description = "Create a token, and print it. The store can't show it again.")
     void create(
             @Option(names = "--profile", split = ",", paramLabel = "PROFILE", description = "The profiles whose shared properties it reads. Default: prod.") @Nullable List<String> profiles,
             @Option(names = { "-m",
@@ -40,7 +42,8 @@ final class TokenCommand {
         }
     }
 
-    @Command(header = { "raft-config token list --app orders", "raft-config token list --app orders --json" }, description = "List the tokens, and how many instances use each.")
+    @Command(header = { "raft-config token list --app orders",
+            "raft-config token list --app orders --json" }, description = "List the tokens, and how many instances use each.")
     void list() {
         Json tokens = send(Request.get("applications", application(), "tokens"));
         context.show(tokens, () -> {
@@ -52,7 +55,8 @@ final class TokenCommand {
         });
     }
 
-    @Command(header = { "raft-config token withdraw 3fa9c1d2e07b55aa --app orders", "raft-config token withdraw 3fa9c1d2e07b55aa --app orders --store production" }, description = "Withdraw a token. Its running instances keep their values, and new ones don't start.")
+    @Command(header = { "raft-config token withdraw 3fa9c1d2e07b55aa --app orders",
+            "raft-config token withdraw 3fa9c1d2e07b55aa --app orders --store production" }, description = "Withdraw a token. Its running instances keep their values, and new ones don't start.")
     void withdraw(@Parameters(paramLabel = "ID", description = "From the list of tokens.") String id) {
         // The token itself must not get into a URL, which proxies log.
         if (!id.matches("\\p{XDigit}{1,32}")) {
@@ -65,8 +69,9 @@ final class TokenCommand {
                 () -> List.of("The token " + id + " is withdrawn."));
         if (!token.text("inUse").equals("false")) {
             context.terminal().note(List.of(
-                    token.has("inUse") ? "It was in use by " + ValueFormat.count((int) token.number("instances", 0), "instance") + "."
-                            : "It is not known whether it was in use.",
+                    token.has(
+                            "inUse") ? "It was in use by " + ValueFormat.count((int) token.number("instances", 0), "instance") + "."
+                                    : "It is not known whether it was in use.",
                     "An instance with this token keeps its values, but gets no changes, and can't start again. Give it another token."));
         }
     }

@@ -17,9 +17,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config undo 42 --app orders", "raft-config undo 42 --app orders --dry-run" }, description = "Take back the changes of one revision, and keep all later ones. Shows them, and asks.", footer = """
+@Command(header = { "raft-config undo 42 --app orders",
+        "raft-config undo 42 --app orders --dry-run" }, description = "Take back the changes of one revision, and keep all later ones. Shows them, and asks.", footer = """
 
-        A property stays as it is if it was changed again, or is a secret. rollback restores those too.""")
+                A property stays as it is if it was changed again, or is a secret. rollback restores those too.""")
 final class UndoCommand implements Runnable {
     @Parameters(paramLabel = "REVISION", description = "The revision to undo, from the history.")
     long revision;
@@ -93,7 +94,8 @@ final class UndoCommand implements Runnable {
                         : it.only("name"::equals).with("revision", revision))
                 .toList();
         List<Json> changes = undone.values().stream().map(it -> it.only("name"::equals).with("value", it.at("old"))).toList();
-        Request request = new Request("POST", "transactions").body(Json.EMPTY.with("compare", conditions).with("success", changes));
+        Request request = new Request("POST", "transactions")
+                .body(Json.EMPTY.with("compare", conditions).with("success", changes));
         // An emergency needs a reason of the user's own.
         boolean isExempt = change.author.approval != null || "none".equals(change.trial);
         return change.addTo(request.with("comment", isExempt ? null : "Undo of revision " + revision), asDryRun,

@@ -5,7 +5,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config unset greeting --app orders", "raft-config unset greeting --app orders --dry-run" }, description = "Remove a property, so that its deployed value applies again.")
+@Command(header = { "raft-config unset greeting --app orders",
+        "raft-config unset greeting --app orders --dry-run" }, description = "Remove a property, so that its deployed value applies again.")
 final class UnsetCommand implements Runnable {
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the property.")
     String name = "";

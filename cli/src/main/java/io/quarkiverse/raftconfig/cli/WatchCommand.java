@@ -15,7 +15,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config watch --app orders", "raft-config watch shop. --from 41 --json" }, description = "Show the properties, and then each change, until Ctrl+C.", footer = "%nIf a node fails, the watch continues at the next address, and misses no change.%nWith --json, each line is an object with event and data.")
+@Command(header = { "raft-config watch --app orders",
+        "raft-config watch shop. --from 41 --json" }, description = "Show the properties, and then each change, until Ctrl+C.", footer = "%nIf a node fails, the watch continues at the next address, and misses no change.%nWith --json, each line is an object with event and data.")
 final class WatchCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Only names that begin with this.")
     @Nullable
@@ -64,7 +65,8 @@ final class WatchCommand implements Runnable {
                 context.showOwn(line, shown -> ListCommand.table(shown.at("data").list("properties"), List.of()));
             }
             case "change" -> context.showOwn(line,
-                    shown -> Stream.concat(Stream.of(""), ChangeLines.ofRevision("Revision", shown.at("data")).stream()).toList());
+                    shown -> Stream.concat(Stream.of(""), ChangeLines.ofRevision("Revision", shown.at("data")).stream())
+                            .toList());
             case "reset" -> {
                 from = null;
                 context.show(line, () -> List.of("", "The store lacks the next changes. These are its present properties:"));

@@ -18,12 +18,13 @@ class CommandPageTest {
 
     @Test
     void hasTheHelpOfEachCommand() throws IOException {
-        StringBuilder page = new StringBuilder("""
-                # The command `raft-config`
+        StringBuilder page = new StringBuilder(
+                """
+                        # The command `raft-config`
 
-                This page is generated from `raft-config --help`. To learn the command by its tasks, read [change values](../how-to/change-values.md)
-                and [set up the command](../how-to/cli.md).
-                """);
+                        This page is generated from `raft-config --help`. To learn the command by its tasks, read [change values](../how-to/change-values.md)
+                        and [set up the command](../how-to/cli.md).
+                        """);
         addHelp(List.of(), page);
         if ("write".equals(System.getProperty("raft.command"))) {
             Files.writeString(PAGE, page);

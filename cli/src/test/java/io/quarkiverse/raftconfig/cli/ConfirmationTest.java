@@ -45,7 +45,8 @@ class ConfirmationTest {
         store.answer(revision(5), change("0"));
         user.input = answer;
 
-        assertThat(user.run("rollback", "3").failure(1)).contains("~ x: \"0\" -> \"1\"", "in production (127.0.0.1:", "[y/N]", message);
+        assertThat(user.run("rollback", "3").failure(1)).contains("~ x: \"0\" -> \"1\"", "in production (127.0.0.1:", "[y/N]",
+                message);
 
         assertThat(writes()).isEmpty();
     }
@@ -55,7 +56,8 @@ class ConfirmationTest {
         store.answer(revision(5), change("0"), problem(412, "revision-mismatch"), revision(6), change("0"));
         user.input = "y\n";
 
-        assertThat(user.run("rollback", "3", "--timeout", "60s").success()).isEqualTo("Revision 9: 1 change, shared by all applications.\n");
+        assertThat(user.run("rollback", "3", "--timeout", "60s").success())
+                .isEqualTo("Revision 9: 1 change, shared by all applications.\n");
 
         assertThat(writes()).extracting(it -> it.header("If-Match")).containsExactly("\"5\"", "\"6\"");
         assertThat(writes()).extracting(it -> it.header("Idempotency-Key")).doesNotHaveDuplicates();

@@ -36,17 +36,21 @@ class DeviceLoginTest {
         user.variables.put("XDG_STATE_HOME", state.toString());
         offer(provider.url());
         provider.at("/.well-known/openid-configuration", json("{'device_authorization_endpoint':'" + provider.url()
-                + "/device','token_endpoint':'" + provider.url() + "/token','revocation_endpoint':'" + provider.url() + "/revoke'}"));
-        provider.at("/device", json("{'device_code':'d','user_code':'ABCD','verification_uri':'https://id/device','interval':1}"));
+                + "/device','token_endpoint':'" + provider.url() + "/token','revocation_endpoint':'" + provider.url()
+                + "/revoke'}"));
+        provider.at("/device",
+                json("{'device_code':'d','user_code':'ABCD','verification_uri':'https://id/device','interval':1}"));
     }
 
     /** The store accepts each token whose text begins with "good". */
     private void offer(String issuer) {
         FakeStore.Answer unauthorized = FakeStore.of(401, "application/problem+json",
-                "{\"type\":\"urn:raft-config:problem:unauthorized\",\"login\":{\"issuer\":\"" + issuer + "\",\"clientId\":\"cli\"}}");
-        store.answer(exchange -> (String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")).startsWith("Bearer good")
-                ? json("{'name':'ann','value':'1'}")
-                : unauthorized).send(exchange));
+                "{\"type\":\"urn:raft-config:problem:unauthorized\",\"login\":{\"issuer\":\"" + issuer
+                        + "\",\"clientId\":\"cli\"}}");
+        store.answer(
+                exchange -> (String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")).startsWith("Bearer good")
+                        ? json("{'name':'ann','value':'1'}")
+                        : unauthorized).send(exchange));
     }
 
     private static FakeStore.Answer tokens(String access, int seconds) {
@@ -82,7 +86,8 @@ class DeviceLoginTest {
 
         // and a logout revokes the newest refresh token
         assertThat(user.run("logout").success()).startsWith("Logged out");
-        assertThat(provider.requests()).last().matches(it -> it.target().equals("/revoke") && it.body().contains("after-good-2"));
+        assertThat(provider.requests()).last()
+                .matches(it -> it.target().equals("/revoke") && it.body().contains("after-good-2"));
         assertThat(files()).isEmpty();
         assertThat(user.run("logout").success()).startsWith("You were not logged in");
     }

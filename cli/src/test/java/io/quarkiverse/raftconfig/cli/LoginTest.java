@@ -65,13 +65,15 @@ class LoginTest {
 
         assertThat(store.requests().get(0).header("Authorization")).isEqualTo(basic("pipeline:canary"));
         assertThat(run.failure(1)).contains("the password of pipeline").doesNotContain("canary");
-        assertThat(run.out()).startsWith("{\"type\":\"urn:raft-config:problem:unauthorized\"").contains("\"user\":\"pipeline\"");
+        assertThat(run.out()).startsWith("{\"type\":\"urn:raft-config:problem:unauthorized\"")
+                .contains("\"user\":\"pipeline\"");
     }
 
     @ParameterizedTest
     @ValueSource(strings = { "UTF-8", "UTF-16LE", "UTF-16BE" })
     void readsAFileWithQuotesInTheEncodingOfItsMark(String encoding) throws IOException {
-        Files.writeString(file, "\uFEFF\r\ndefault = 'a'\r\n\r\na.url=\"" + store.url() + "\"\u00A0\r\n", Charset.forName(encoding));
+        Files.writeString(file, "\uFEFF\r\ndefault = 'a'\r\n\r\na.url=\"" + store.url() + "\"\u00A0\r\n",
+                Charset.forName(encoding));
 
         assertThat(user.run("get", "x").success()).isEqualTo("1\n");
     }

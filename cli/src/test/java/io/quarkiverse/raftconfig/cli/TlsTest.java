@@ -41,7 +41,8 @@ class TlsTest {
         Path keys = directory.resolve("keys.p12");
         Process keytool = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
                 "-genkeypair",
-                "-keyalg", "EC", "-alias", "store", "-dname", "CN=store", "-ext", "san=ip:127.0.0.1,dns:store.invalid", "-storepass", PASSWORD,
+                "-keyalg", "EC", "-alias", "store", "-dname", "CN=store", "-ext", "san=ip:127.0.0.1,dns:store.invalid",
+                "-storepass", PASSWORD,
                 "-keystore", keys.toString()).start();
         assertThat(keytool.waitFor()).isZero();
         KeyStore keyStore = KeyStore.getInstance(keys.toFile(), PASSWORD.toCharArray());
@@ -76,7 +77,8 @@ class TlsTest {
     private static String tunnel(ServerSocket proxy, URI target) {
         while (true) {
             try (Socket client = proxy.accept()) {
-                String head = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII)).lines()
+                String head = new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.US_ASCII))
+                        .lines()
                         .takeWhile(it -> !it.isEmpty()).collect(Collectors.joining("\n"));
                 boolean hasLogin = head.contains(": Basic ");
                 client.getOutputStream().write((hasLogin ? "HTTP/1.1 200 OK\r\n\r\n"

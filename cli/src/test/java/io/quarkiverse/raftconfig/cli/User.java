@@ -25,7 +25,8 @@ import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 
 /** Runs the command in this JVM. */
 final class User implements Keyboard {
-    final Map<String, String> variables = new HashMap<>(Map.of("RAFT_CONFIG_STORES", "target/no-stores.properties", "XDG_STATE_HOME", "target/no-logins"));
+    final Map<String, String> variables = new HashMap<>(
+            Map.of("RAFT_CONFIG_STORES", "target/no-stores.properties", "XDG_STATE_HOME", "target/no-logins"));
     /** The answers to prompts. Without one, there is no terminal. */
     final Deque<String> typed = new ArrayDeque<>();
     final List<String> prompts = new ArrayList<>();

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls null to trust the certificates that Java trusts
  */
 record Connections(Duration timeout, @Nullable SSLSocketFactory tls, Map<String, String> environment) {
+
     private static final int CONNECT_MILLIS_MAX = 5_000;
 
     static {

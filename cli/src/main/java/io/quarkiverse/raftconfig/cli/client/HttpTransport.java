@@ -122,7 +122,8 @@ record HttpTransport(Connections connections) {
     /** A server rejects a path with brackets before the API sees it, and a slash in a name makes another path. */
     private static boolean isOfOtherPath(Response response) {
         return response.isProblem() ? response.json().text("code").equals("no-such-path") || response.is("method-not-allowed")
-                : response.status() == HttpURLConnection.HTTP_BAD_REQUEST || response.status() == HttpURLConnection.HTTP_NOT_FOUND;
+                : response.status() == HttpURLConnection.HTTP_BAD_REQUEST
+                        || response.status() == HttpURLConnection.HTTP_NOT_FOUND;
     }
 
     /** @param length negative if unknown. Java does not report a body that is shorter */

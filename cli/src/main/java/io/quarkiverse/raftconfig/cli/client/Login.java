@@ -85,7 +85,8 @@ final class Login {
             message = "Your login at " + settings.name() + " has ended";
             wayOut = logIn;
         } else if (authorization != null) {
-            message = store + " has rejected the credentials: " + (user == null ? "an access token" : "the password of " + user);
+            message = store + " has rejected the credentials: "
+                    + (user == null ? "an access token" : "the password of " + user);
         } else if (offersLogin.getAsBoolean()) {
             wayOut = logIn;
         }

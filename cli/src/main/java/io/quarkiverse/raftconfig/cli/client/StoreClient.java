@@ -89,11 +89,13 @@ public final class StoreClient {
     /** The name of the person whose token this is. */
     String nameOfHolder(String accessToken) {
         try {
-            return send(Request.get("caller").withoutTimeout().withoutLogin().header("Authorization", Login.bearer(accessToken)))
+            return send(
+                    Request.get("caller").withoutTimeout().withoutLogin().header("Authorization", Login.bearer(accessToken)))
                     .json().text("name");
         } catch (CommandFailure failure) {
             throw failure.is("unauthorized")
-                    ? failure.withHint("The store rejects the tokens of this client. Give the client the audience of the store.")
+                    ? failure
+                            .withHint("The store rejects the tokens of this client. Give the client the audience of the store.")
                     : failure;
         }
     }

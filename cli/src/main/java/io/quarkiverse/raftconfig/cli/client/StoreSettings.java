@@ -23,7 +23,8 @@ import io.quarkiverse.raftconfig.cli.terminal.ByteOrderMark;
 
 /**
  * The settings of one store. For {@code staging}, the setting {@code user} comes from the first of these:
- * {@code RAFT_CONFIG_STAGING_USER}, {@code staging.user} in the file of stores, {@code RAFT_CONFIG_USER}. {@link #user} is an exception.
+ * {@code RAFT_CONFIG_STAGING_USER}, {@code staging.user} in the file of stores, {@code RAFT_CONFIG_USER}. {@link #user} is an
+ * exception.
  * Errors never repeat a
  * URL or a line of the file, because these may have a password.
  */
@@ -142,7 +143,8 @@ public final class StoreSettings {
         Properties properties = new Properties();
         try {
             // An editor may save a comment in another encoding.
-            properties.load(new StringReader(new String(ByteOrderMark.toUtf8(Files.readAllBytes(path)), StandardCharsets.UTF_8)));
+            properties
+                    .load(new StringReader(new String(ByteOrderMark.toUtf8(Files.readAllBytes(path)), StandardCharsets.UTF_8)));
         } catch (NoSuchFileException e) {
             return properties;
         } catch (CharacterCodingException e) {

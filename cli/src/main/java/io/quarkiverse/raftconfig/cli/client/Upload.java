@@ -9,7 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Sends the body of a request. Java has no timeout for that, so another thread writes while the caller watches its progress. */
+/**
+ * Sends the body of a request. Java has no timeout for that, so another thread writes while the caller watches its progress.
+ */
 final class Upload {
     private static final int PART_BYTES = 16 << 10;
     private static final int ABANDONED = -1;

@@ -54,11 +54,13 @@ public final class ChangeLines {
         replaced.forEach(it -> notes.add(replaced.size() == 1
                 ? it.text("source").equals("defaults") ? "replaces the default"
                         : "replaces the value from " + ValueFormat.source(it.text("source"))
-                : "replaces " + deployed(it) + " from " + ValueFormat.source(it.text("source")) + " in " + it.text("application")));
+                : "replaces " + deployed(it) + " from " + ValueFormat.source(it.text("source")) + " in "
+                        + it.text("application")));
         if (change.has("shadowedBy")) {
             Json winner = change.at("shadowedBy");
             notes.add("overridden by "
-                    + (winner.text("source").equals("raft-config") ? winner.text("name") : ValueFormat.source(winner.text("source"))));
+                    + (winner.text("source").equals("raft-config") ? winner.text("name")
+                            : ValueFormat.source(winner.text("source"))));
         }
         change.list("hides").forEach(it -> notes.add("hides " + (it.text("name").startsWith("%") ? it.text("name") + ": "
                 : "the shared value ") + ValueFormat.quoted(it, "value")));
@@ -111,7 +113,8 @@ public final class ChangeLines {
             case "REMOVED" -> " was removed" + who + " at " + at + why;
             case "PLANNED" -> " has a change for " + at + ", planned" + who + why;
             case "OVERRIDDEN" ->
-                " is overridden by " + ValueFormat.source(drift.text("source")) + " in the deployment of " + drift.text("application");
+                " is overridden by " + ValueFormat.source(drift.text("source")) + " in the deployment of "
+                        + drift.text("application");
             default -> " is new, or was removed in a revision that the history no longer has";
         };
     }

@@ -8,7 +8,8 @@ import io.quarkiverse.raftconfig.cli.client.Json;
 
 /** With {@code --app orders}, reports show names as the user has typed them: without {@code %orders.} in front. */
 public final class OwnNames {
-    private static final Set<String> FIELDS = Set.of("name", "field", "didYouMean", "missingSecrets", "keptSecrets", "confirmed",
+    private static final Set<String> FIELDS = Set.of("name", "field", "didYouMean", "missingSecrets", "keptSecrets",
+            "confirmed",
             "unresolvedVariables");
 
     private OwnNames() {

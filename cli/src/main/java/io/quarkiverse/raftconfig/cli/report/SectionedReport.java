@@ -42,7 +42,8 @@ final class SectionedReport {
         Map<String, List<String>> names = new LinkedHashMap<>();
         for (Json entry : entries) {
             String remedy = remedies.of(entry);
-            String reason = entry.text(textField) + (remedy.isEmpty() || entry.text(textField).endsWith("?") ? "" : ".") + remedy;
+            String reason = entry.text(textField) + (remedy.isEmpty() || entry.text(textField).endsWith("?") ? "" : ".")
+                    + remedy;
             names.computeIfAbsent(reason, it -> new ArrayList<>()).add(subject.apply(entry));
         }
         List<String> warnings = new ArrayList<>();

@@ -73,8 +73,10 @@ public final class StatusReport {
         }
         Json running = status.at("running");
         running.texts("missingMembers").forEach(it -> problems.add(it + ": its followers are not counted"));
-        running.list("invalidTokens").forEach(it -> problems.add(it.text("application") + ": no instance can start with the token "
-                + it.text("id") + ", because it was made from another peer secret. Create a new token, and withdraw this one"));
+        running.list("invalidTokens")
+                .forEach(it -> problems.add(it.text("application") + ": no instance can start with the token "
+                        + it.text("id")
+                        + ", because it was made from another peer secret. Create a new token, and withdraw this one"));
         if (running.has("unknown") && !running.text("unknown").equals("0")) {
             problems.add("Instances that are starting, or have an earlier version: " + running.text("unknown"));
         }

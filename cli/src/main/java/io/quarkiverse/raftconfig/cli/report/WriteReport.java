@@ -15,6 +15,7 @@ import io.quarkiverse.raftconfig.cli.client.Json;
  * @param application of {@code --app}; null to show names as they are stored
  */
 public record WriteReport(Remedies remedies, @Nullable String application, RestartAdvice restartAdvice) {
+
     /** All applications read these profiles. */
     private static final Pattern SHARED = Pattern.compile("(?s)(?:%(?:prod|dev|test)\\.|[^%]).*");
     private static final String BY_ALL = "shared by all applications";
@@ -62,7 +63,8 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
         report.warn("Why a restart is needed", restartAdvice.of(changes(stored)));
         report.add("Tried on", response.at("trial").list("instances"),
                 it -> "= " + it.text("application") + " on " + it.text("node") + ": " + it.text("text"));
-        report.warnByReason("Left out", response.list("skipped").stream().map(it -> it.with("code", codeWithRemedy(it))).toList(),
+        report.warnByReason("Left out",
+                response.list("skipped").stream().map(it -> it.with("code", codeWithRemedy(it))).toList(),
                 it -> it.text("name").equals("body") ? "The file" : it.text("name"), "reason", remedies);
         report.add("Same value, written again to record the source", response.texts("confirmed"), it -> "= " + it);
         return report;

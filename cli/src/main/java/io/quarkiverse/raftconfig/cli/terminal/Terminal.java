@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The standard streams. Results go to {@code out}; errors, progress and questions go to {@code err}. Reports are escaped also for a
+ * The standard streams. Results go to {@code out}; errors, progress and questions go to {@code err}. Reports are escaped also
+ * for a
  * pipe, because that may end in a terminal.
  *
  * @param inputKind may take some milliseconds, like {@code outputKind}

@@ -54,7 +54,8 @@ class CommandLineIT {
         STAGING.start();
         PRODUCTION.start();
         Files.writeString(Files.createDirectories(HOME.resolve(".config/raft-config")).resolve("stores.properties"),
-                block("how-to/cli.md", "Stores and logins", 0).replaceFirst("https://a.*", StoreMembers.urls(STAGING.replicas()))
+                block("how-to/cli.md", "Stores and logins", 0)
+                        .replaceFirst("https://a.*", StoreMembers.urls(STAGING.replicas()))
                         .replace("https://config.example.com", StoreMembers.urls(PRODUCTION.replicas())));
         SHELL.set("RAFT_CONFIG_STAGING_PASSWORD", "of-ann");
         SHELL.set("RAFT_CONFIG_USER", "admin");
@@ -308,7 +309,8 @@ class CommandLineIT {
     /** A block of the page about the store, after the lines that set up its terminal. */
     private static String onKubernetes(String heading, int index) {
         return KUBECTL
-                + block("how-to/store.md", "Reach its API", 1).replace("http://127.0.0.1:8090", StoreMembers.urls(STAGING.replicas()))
+                + block("how-to/store.md", "Reach its API", 1).replace("http://127.0.0.1:8090",
+                        StoreMembers.urls(STAGING.replicas()))
                 + block("how-to/store.md", heading, index);
     }
 

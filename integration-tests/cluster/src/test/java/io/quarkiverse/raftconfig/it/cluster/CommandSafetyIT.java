@@ -91,7 +91,8 @@ class CommandSafetyIT {
                 .doesNotContain("billing");
 
         // when it promotes everything, with an administrator's login in production
-        String printed = shell.run(asTeam + "echo y | raft-config promote staging production --force --drift overwrite").success();
+        String printed = shell.run(asTeam + "echo y | raft-config promote staging production --force --drift overwrite")
+                .success();
 
         // then billing keeps its value, the question names the store, and the changes are listed once
         assertThat(printed).contains("in Frankfurt (production)?").containsOnlyOnce("- %mail.old");
@@ -149,7 +150,8 @@ class CommandSafetyIT {
         Files.writeString(home.resolve(".env"), "\uFEFFexport SHOP_BANNER=\"Sale now\"\r\n\r\nSHOP_DISCOUNT_PERCENT=9\r\n"
                 + "QUARKUS_LOG_LEVEL=WARN\r\nSTALL_SEATS=9\r\n", StandardCharsets.UTF_16LE);
         String apply = "raft-config apply --app orders --mode merge --drift overwrite --dry-run ";
-        assertThat(shell.runChecked(apply + ".env").failure(1)).contains("! STALL_SEATS is a variable that sets no declared property");
+        assertThat(shell.runChecked(apply + ".env").failure(1))
+                .contains("! STALL_SEATS is a variable that sets no declared property");
         assertThat(shell.runChecked(apply + ".env --unused accept").success()).contains("keep their names:\n! STALL_SEATS\n")
                 .containsPattern(" shop.banner: .*\"Sale now\"").containsPattern(" shop.discount-percent: .*\"9\"")
                 .containsPattern(" quarkus.log.level: .*\"WARN\"");
@@ -183,7 +185,8 @@ class CommandSafetyIT {
                 "OrdersResource", "It was built without live");
 
         soon().untilAsserted(() -> assertThat(shell.run("raft-config list --app orders --effective").output())
-                .containsPattern("shop.discount-percent +77 +a shared value\n").containsPattern("shop.banner +Welcome +a default\n")
+                .containsPattern("shop.discount-percent +77 +a shared value\n")
+                .containsPattern("shop.banner +Welcome +a default\n")
                 .containsPattern("orders.title +New +its own stored value \\(an instance keeps an older value")
                 .containsPattern("bank.timeout +\\(hidden\\) +(a system property|an environment variable)"));
         assertThat(shell.run("raft-config get shop.discount-percent --app orders --effective 2> /dev/null").success())
@@ -193,9 +196,10 @@ class CommandSafetyIT {
 
     @Test
     void undoesOneRevisionAndCancelsAPlan() {
-        String first = shell.run("""
-                raft-config set a 1 --app undo --force > /dev/null
-                printf 'a=2\\nb=2\\nc=2' | raft-config apply - --app undo --force --unused accept --drift overwrite --yes --json""")
+        String first = shell
+                .run("""
+                        raft-config set a 1 --app undo --force > /dev/null
+                        printf 'a=2\\nb=2\\nc=2' | raft-config apply - --app undo --force --unused accept --drift overwrite --yes --json""")
                 .json().path("revision").asText();
         assertThat(shell.run("raft-config set b 3 --app undo --force --for 8h").success())
                 .containsPattern("^Revision \\d+: ~ b: \"2\" -> \"3\" \\(.*until ");
@@ -203,7 +207,8 @@ class CommandSafetyIT {
         assertThat(shell.run("raft-config undo --app undo --force --yes " + first).success()).contains("~ a: \"2\" -> \"1\"",
                 "- c: \"2\"", "! b was changed again");
 
-        assertThat(shell.run("raft-config history --app undo").success()).containsPattern("~ a: 2 -> 1 +Undo of revision " + first);
+        assertThat(shell.run("raft-config history --app undo").success())
+                .containsPattern("~ a: 2 -> 1 +Undo of revision " + first);
         assertThat(shell.run("raft-config set d 4 --app undo --force --at 8h && raft-config list --app undo").success())
                 .containsPattern("\nb +3 .* ends at .*, back to 2\nd +becomes 4 at ");
         assertThat(shell.run("raft-config cancel b --app undo && raft-config plans --app undo").success())
@@ -240,7 +245,8 @@ class CommandSafetyIT {
                         "QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN", token))) {
             leaving.start();
             leaving.awaitReady(Cluster.START_TIMEOUT);
-            JsonNode listed = soon().until(() -> shell.run("raft-config token list --app leaving --json").json().at("/tokens/0"),
+            JsonNode listed = soon().until(
+                    () -> shell.run("raft-config token list --app leaving --json").json().at("/tokens/0"),
                     it -> it.path("inUse").asBoolean());
 
             assertThat(shell.run("raft-config token withdraw --app leaving " + listed.path("id").asText()).success())
@@ -276,15 +282,19 @@ class CommandSafetyIT {
         String store = STAGING.replicas().get(0).uri().getAuthority();
         String temporary = Stream.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
                 .map(it -> it + "_temp_path " + it + ";\n").collect(Collectors.joining());
-        Files.writeString(home.resolve("nginx.conf"), """
-                pid nginx.pid; daemon off; master_process off; events {}
-                http { access_log off; TEMPORARY server { listen 127.0.0.1:PORT; PAGE
-                  location /decoding/ { proxy_pass http://STORE/; }
-                  location / { proxy_pass http://STORE; } } }
-                """.replace("TEMPORARY", temporary).replace("PORT", String.valueOf(port)).replace("STORE", store).replace("PAGE",
-                StorePage.blocks("how-to/cli.md", "Behind a proxy with a path prefix").stream().filter(it -> it.contains("proxy_pass"))
-                        .findFirst().orElseThrow().replace("10.0.0.11:8080", store)));
-        Process nginx = shell.start("PATH=$PATH:/usr/sbin exec nginx -p . -e error.log -c nginx.conf", home.resolve("nginx.txt"));
+        Files.writeString(home.resolve("nginx.conf"),
+                """
+                        pid nginx.pid; daemon off; master_process off; events {}
+                        http { access_log off; TEMPORARY server { listen 127.0.0.1:PORT; PAGE
+                          location /decoding/ { proxy_pass http://STORE/; }
+                          location / { proxy_pass http://STORE; } } }
+                        """.replace("TEMPORARY", temporary).replace("PORT", String.valueOf(port)).replace("STORE", store)
+                        .replace("PAGE",
+                                StorePage.blocks("how-to/cli.md", "Behind a proxy with a path prefix").stream()
+                                        .filter(it -> it.contains("proxy_pass"))
+                                        .findFirst().orElseThrow().replace("10.0.0.11:8080", store)));
+        Process nginx = shell.start("PATH=$PATH:/usr/sbin exec nginx -p . -e error.log -c nginx.conf",
+                home.resolve("nginx.txt"));
         try {
             String proxy = " --app nginx --store http://127.0.0.1:" + port;
             soon().until(() -> shell.run("raft-config list" + proxy).exitCode() == 0);

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.it.Ports;
 
 /**
- * Two applications with one configuration, as {@code docs/how-to/followers.md} describes it: the shop is a StatefulSet of three, and
+ * Two applications with one configuration, as {@code docs/how-to/followers.md} describes it: the shop is a StatefulSet of
+ * three, and
  * the orders are a Deployment that is scaled. Real processes take the place of pods.
  */
 @EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")

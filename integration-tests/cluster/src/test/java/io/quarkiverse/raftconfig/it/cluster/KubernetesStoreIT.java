@@ -16,7 +16,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import io.restassured.path.json.JsonPath;
 
-/** {@code k8s/store} and services with generated manifests on a real Kubernetes, by the commands of {@code docs/how-to/store.md}. */
+/**
+ * {@code k8s/store} and services with generated manifests on a real Kubernetes, by the commands of
+ * {@code docs/how-to/store.md}.
+ */
 @EnabledIfSystemProperty(named = "kubernetes.directory", matches = ".+", disabledReason = "runs in the stage kubernetes")
 class KubernetesStoreIT {
     private static final Path SERVICES = StorePage.ROOT.resolve("integration-tests/payments/target");

@@ -6,7 +6,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
-/** Three {@linkplain RollingRestart rolling restarts} lead from a secret to certificates, as {@code docs/how-to/security.md} says. */
+/**
+ * Three {@linkplain RollingRestart rolling restarts} lead from a secret to certificates, as {@code docs/how-to/security.md}
+ * says.
+ */
 @Tag("processes")
 @ClusterTest
 @EnabledIf("canMakeCertificates")

@@ -10,7 +10,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * As {@link ThreeReplicas}, but made for quick restarts, as docs/how-to/operations.md says: each begins with an archive of the classes
+ * As {@link ThreeReplicas}, but made for quick restarts, as docs/how-to/operations.md says: each begins with an archive of the
+ * classes
  * that one needed which followed, led and handed over.
  */
 final class RehearsedReplicas extends ThreeReplicas {

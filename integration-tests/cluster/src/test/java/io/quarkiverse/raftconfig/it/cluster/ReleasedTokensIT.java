@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * A rolling update from a version that has only the shared token, such as da901edd, in the order that {@code docs/how-to/upgrades.md}
+ * A rolling update from a version that has only the shared token, such as da901edd, in the order that
+ * {@code docs/how-to/upgrades.md}
  * recommends. Run by the profile {@code released}.
  *
  * <pre>

@@ -51,7 +51,8 @@ class CommandLoginIT {
             logIn(store);
             String accessToken = savedLogin().path("accessToken").asText();
             Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> store
-                    .ask(PATIENCE, "GET", "/raft-config/v1/caller", null, "Authorization", "Bearer " + accessToken).status() == 401);
+                    .ask(PATIENCE, "GET", "/raft-config/v1/caller", null, "Authorization", "Bearer " + accessToken)
+                    .status() == 401);
 
             // then she approves under her name
             assertThat(run(store, "raft-config approve 1 --yes", 0)).contains("+ limits.a");
@@ -106,7 +107,8 @@ class CommandLoginIT {
     }
 
     private Process start(Replica store, String command, Path output) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true).redirectOutput(output.toFile());
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true)
+                .redirectOutput(output.toFile());
         builder.environment().keySet().removeIf(it -> it.startsWith("RAFT_CONFIG_"));
         builder.environment().putAll(Map.of("PATH", System.getProperty("keycloak.cli") + ":" + System.getenv("PATH"),
                 "XDG_STATE_HOME", home.toString(), "RAFT_CONFIG_STORE", store.uri().toString(), "RAFT_CONFIG_TIMEOUT", "60s"));

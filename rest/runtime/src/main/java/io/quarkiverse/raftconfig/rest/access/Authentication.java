@@ -92,7 +92,8 @@ public final class Authentication {
     }
 
     /**
-     * Logs a request without valid credentials, and tells the caller where to log in. Removes what the mechanism has put into the response to lead the user to a
+     * Logs a request without valid credentials, and tells the caller where to log in. Removes what the mechanism has put into
+     * the response to lead the user to a
      * login page, and back to this request.
      */
     public void beforeRejection(RoutingContext request, Problem problem) {

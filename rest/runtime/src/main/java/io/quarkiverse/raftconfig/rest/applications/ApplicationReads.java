@@ -39,6 +39,7 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 /** Asks one instance of an application what it declares, and which stored properties it uses. */
 public record ApplicationReads(Node node, NameRules names) {
     private static final int QUESTIONS_AT_ONCE = 8;
+
     public Uni<ResponseBuilder> schema(ApiCall call, String application) {
         ApplicationBuild build = build(call, application);
         return describe(build).map(description -> {

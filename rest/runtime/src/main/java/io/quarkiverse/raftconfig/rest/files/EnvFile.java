@@ -10,7 +10,8 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
- * Reads {@code .env} files, in the syntax that shells, Docker Compose and the dotenv libraries have in common. Quarkus reads such
+ * Reads {@code .env} files, in the syntax that shells, Docker Compose and the dotenv libraries have in common. Quarkus reads
+ * such
  * a file as {@code .properties}, which would keep {@code export} and the quotes. Variables in a value are not expanded.
  */
 final class EnvFile {

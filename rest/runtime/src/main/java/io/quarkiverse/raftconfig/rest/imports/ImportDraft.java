@@ -89,7 +89,8 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
                 validator);
         List<String> keptSecrets = options.keepsSecrets() ? secrets.kept(options::covers, diff.changes()) : List.of();
         if (marks == null) {
-            return new ImportDraft(file, table, diff, List.of(), file.request().comment(), List.of(), overrides, missing, keptSecrets);
+            return new ImportDraft(file, table, diff, List.of(), file.request().comment(), List.of(), overrides, missing,
+                    keptSecrets);
         }
         // An import also keeps the drift of a property that it skips, and the next import must find it again.
         Set<String> written = diff.changes().stream().map(Change::name).collect(Collectors.toSet());
@@ -97,7 +98,8 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         ImportSourceMarks.Marked marked = marks.mark(diff.changes(), sameValues(file, secrets, validator), kept,
                 file.request().comment());
         return new ImportDraft(file, table, diff, marked.confirmed(), marked.comment(),
-                overwrites ? new DriftSearch(marks).overwrittenBy(diff.changes(), overrides) : kept, overrides, missing, keptSecrets);
+                overwrites ? new DriftSearch(marks).overwrittenBy(diff.changes(), overrides) : kept, overrides, missing,
+                keptSecrets);
     }
 
     /** For a repeated import without the properties from before, so that the whole file counts as different. */

@@ -31,7 +31,8 @@ import io.quarkiverse.raftconfig.writes.ImportSource;
  * @param source null if the file has none
  * @param keepsDrift whether to leave out what others have changed since the last import from the source
  */
-record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, boolean skipsRefused, ApplicationFile application, String prefix, boolean isOfFlags,
+record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, boolean skipsRefused,
+        ApplicationFile application, String prefix, boolean isOfFlags,
         boolean keepsSecrets,
         boolean keepsLogLevels, @Nullable ImportSource source, boolean keepsDrift, ImportSafeguards safeguards) {
 
@@ -65,7 +66,8 @@ record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, b
         }
         List<String> profiles = given.isEmpty() ? List.of() : List.of(given.split(",", -1));
         if (!profiles.stream().allMatch(PropertyName::isProfile)) {
-            call.checks().addViolation("replaceProfiles", "must be names of profiles, separated by commas, such as prod,orders");
+            call.checks().addViolation("replaceProfiles",
+                    "must be names of profiles, separated by commas, such as prod,orders");
         }
         return Set.copyOf(profiles);
     }

@@ -77,7 +77,8 @@ public record VariableNames(Function<Predicate<ApplicationBuild>, Uni<List<Schem
     }
 
     private static Stream<String> namesIn(SchemaDescription schema) {
-        return Stream.concat(schema.declarations().stream().filter(it -> !it.isOtherName()).map(SchemaDescription.Declared::name),
+        return Stream.concat(
+                schema.declarations().stream().filter(it -> !it.isOtherName()).map(SchemaDescription.Declared::name),
                 Stream.ofNullable(schema.deployed()).flatMap(List::stream).map(SchemaDescription.Deployed::name));
     }
 

@@ -17,7 +17,8 @@ class OtherToolsFilesTest {
     private static final long LIMIT = 1 << 20;
 
     @ParameterizedTest
-    @ValueSource(strings = { "A=b c", "export A=b c\r\n", "\n  A = b c  \r\r", "A=\"b c\" # why", "A='b c'", "# A=1\nA=b c\t# why",
+    @ValueSource(strings = { "A=b c", "export A=b c\r\n", "\n  A = b c  \r\r", "A=\"b c\" # why", "A='b c'",
+            "# A=1\nA=b c\t# why",
             "A=1\nA=b c", "A=b c\u00A0" })
     void allFormsOfAVariableAreTheSame(String text) {
         FileValueCollector file = FileFormat.ENV.read(text, LIMIT);
@@ -57,11 +58,13 @@ class OtherToolsFilesTest {
 
     @Test
     void aManifestNamesItsOtherObjects() {
-        FileValueCollector file = FileFormat.YAML.read("""
-                {apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {STALL_SEATS: "9", size: "1", .env: "export B_C=2"}}
-                ---
-                {apiVersion: apps/v1, kind: Deployment, metadata: {name: orders}}
-                """, LIMIT);
+        FileValueCollector file = FileFormat.YAML.read(
+                """
+                        {apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {STALL_SEATS: "9", size: "1", .env: "export B_C=2"}}
+                        ---
+                        {apiVersion: apps/v1, kind: Deployment, metadata: {name: orders}}
+                        """,
+                LIMIT);
 
         assertThat(file.byName()).isEqualTo(Map.of("STALL_SEATS", "9", "size", "1", "B_C", "2"));
         assertThat(file.variables()).containsExactly("B_C", "STALL_SEATS");
@@ -79,7 +82,8 @@ class OtherToolsFilesTest {
             """)
     void theOutputOfAnotherStoreIsRejected(String store, String text) {
         assertThatThrownBy(
-                () -> NonConfigFileDetector.rejectValues(FileFormat.JSON.read(text, LIMIT).byName(), text, FileFormat.JSON, false))
+                () -> NonConfigFileDetector.rejectValues(FileFormat.JSON.read(text, LIMIT).byName(), text, FileFormat.JSON,
+                        false))
                 .hasMessageContaining("is a response of " + store).message().doesNotContain("canary");
     }
 }
