@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -81,7 +82,7 @@ final class CommandContext {
     CommandContext(Terminal terminal, Map<String, String> environment) {
         this.terminal = terminal;
         this.environment = environment;
-        this.timeout = environment.getOrDefault("RAFT_CONFIG_TIMEOUT", "10s");
+        this.timeout = Optional.ofNullable(environment.get("RAFT_CONFIG_TIMEOUT")).filter(it -> !it.isEmpty()).orElse("10s");
     }
 
     Terminal terminal() {

@@ -42,6 +42,9 @@ final class DiffCommand implements Callable<Integer> {
         StorePair stores = StorePair.of(context, from, to, prefix);
         StoreClient source = stores.source();
         StoreClient target = stores.target();
+        if (stores.areSame()) {
+            context.terminal().note(stores.sameStoreWarning());
+        }
         ExportedProperties export = stores.export(source);
         List<Json> changes = export.differencesFrom(stores.export(target));
         if (export.names().isEmpty() && changes.isEmpty()) {

@@ -12,6 +12,7 @@ import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.OwnNames;
 import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 
 /** The values that a running application gets, and where each comes from. One of its instances is asked. */
@@ -54,12 +55,16 @@ final class EffectiveValues {
         List<Json> stored = context.readPages(Request.get("applications", application, "effective").with("prefix", prefix)
                 .with("build", build.text("id")).withoutTimeout(), "properties", Integer.MAX_VALUE).list("properties");
         for (Json property : stored) {
-            String name = property.text("name").replaceFirst("^%[^.]*\\.", "");
+            String name = OwnNames.withoutProfile(property.text("name"));
             Json winner = property.at("shadowedBy");
-            if (winner.isMissing()) {
+            Json known = byName.getOrDefault(name, Json.EMPTY.with("name", name).with("masked", true));
+            if (property.isTrue("effective") || property.has("rejectedBy")) {
                 byName.put(name, stored(name, property));
+            } else if (winner.isMissing()) {
+                // The name is protected there, or a trial has replaced its value for a while.
+                byName.put(name, Json.EMPTY.with("name", name).with("masked", true).with("origin", "unknown")
+                        .with("source", "an unknown source").with("overrides", property.text("name")));
             } else if (!winner.text("source").equals("raft-config")) {
-                Json known = byName.getOrDefault(name, Json.EMPTY.with("name", name).with("masked", true));
                 byName.put(name, deployed(known, winner).with("overrides", property.text("name")));
             }
         }

@@ -48,7 +48,7 @@ final class ExportCommand implements Runnable {
     public void run() {
         FileArgument target = file == null ? FileArgument.STANDARD : new FileArgument(file);
         if (target.isEnv() && format == null) {
-            throw CommandFailure.usage("The store can't export a .env file. Name a .properties, .yaml or .json file.");
+            throw CommandFailure.usage("The store can't export a .env file. Choose another name, or add --format properties.");
         }
         String type = target.isStandard() && context.printsJson ? "application/json" : target.mediaType();
         Response export = context.store().send(read.addTo(context.request("GET", "export")).with("prefix", prefix)

@@ -34,10 +34,10 @@ final class GetCommand implements Runnable {
             context.terminal().printJson(property.toString());
         } else if (property.has("masked")) {
             throw new CommandFailure(ExitCode.REJECTED, property.text("name") + (property.has("source")
-                    ? " is hidden, because it is a secret or comes from the environment."
+                    ? " can't be shown: the application does not report secrets, its environment, or values on trial."
                     : " is a secret. The store never shows its value."));
         } else {
-            // The reverse of set --stdin, so that a value survives the way through a file.
+            // As set --stdin expects it: only a value of several lines has its own line breaks.
             context.terminal().printDocument(value.contains("\n") || value.contains("\r") ? value : value + "\n");
         }
         context.requirePrinted();

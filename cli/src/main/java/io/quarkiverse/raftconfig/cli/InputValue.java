@@ -49,7 +49,12 @@ final class InputValue {
         }
         // This charset keeps all bytes.
         Matcher line = ONE_LINE.matcher(new String(bytes, StandardCharsets.ISO_8859_1));
-        return line.matches() ? line.group(1).getBytes(StandardCharsets.ISO_8859_1) : bytes;
+        if (!line.matches()) {
+            return bytes;
+        } else if (!line.group(1).isEmpty() && !line.group().matches("[^\r\n]*+(\r\n|\r|\n)?")) {
+            context.terminal().note("The value from standard input has empty lines around it. They are left out.");
+        }
+        return line.group(1).getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** The rest of a paste may still be on its way, so several lines are never known to be complete. */

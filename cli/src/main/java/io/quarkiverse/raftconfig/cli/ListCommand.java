@@ -57,7 +57,7 @@ final class ListCommand implements Runnable {
     private List<Json> plans() {
         return read.revision != null ? List.of()
                 : OwnNames.shorten(
-                        context.store().send(read.addTo(context.request("GET", "plans")).with("prefix", prefix)).json(),
+                        context.store().tryToRead(read.addTo(context.request("GET", "plans")).with("prefix", prefix)),
                         context.application).list("plans");
     }
 

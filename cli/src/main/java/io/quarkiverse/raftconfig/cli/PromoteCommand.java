@@ -43,6 +43,9 @@ final class PromoteCommand implements Runnable {
         StorePair stores = StorePair.of(context, from, to, guards.prefix);
         StoreClient source = stores.source();
         StoreClient target = stores.target();
+        if (stores.areSame()) {
+            throw CommandFailure.usage(stores.sameStoreWarning());
+        }
         ExportedProperties export = stores.export(source);
         if (export.names().stream().noneMatch(export::hasValue)) {
             KnownApplications.require(context, source, target);
@@ -76,7 +79,7 @@ final class PromoteCommand implements Runnable {
 
     private Request request(StorePair stores, ExportedProperties export, boolean asDryRun) {
         Request request = context.request("POST", "import").body(export.file()).with("logLevels", "keep")
-                .with("replaceProfiles", stores.profiles() == null ? null : String.join(",", stores.profiles()))
+                .with("replaceProfiles", stores.profiles() == null || !guards.mode.equals("replace") ? null : String.join(",", stores.profiles()))
                 .with("commit", stores.source().name() + "#" + export.revision());
         return change.addTo(guards.addTo(request, "promotion"), asDryRun, context.terminal());
     }

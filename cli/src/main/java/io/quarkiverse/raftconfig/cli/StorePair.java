@@ -3,11 +3,11 @@ package io.quarkiverse.raftconfig.cli;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.Response;
@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.cli.client.StoreClient;
  * Two stores that are compared, each with its own login. A team's login reads only some applications. The others must not look
  * as if that store lacked them, so only what both logins can read is compared.
  *
- * @param profiles whose properties both can read, besides those without a profile; null for all
+ * @param profiles the profiles that both logins can read; null if both can read everything
  */
 record StorePair(CommandContext context, StoreClient source, StoreClient target, @Nullable String prefix,
         @Nullable Set<String> profiles) {
@@ -25,15 +25,12 @@ record StorePair(CommandContext context, StoreClient source, StoreClient target,
     static StorePair of(CommandContext context, String from, String to, @Nullable String prefix) {
         StoreClient source = context.store(from);
         StoreClient target = context.store(to);
-        if (source.status().has("clusterId") && source.status().text("clusterId").equals(target.status().text("clusterId"))) {
-            throw CommandFailure.usage(source.name() + " and " + target.name() + " are the same store. Check their URLs.");
-        }
         String start = context.stored(Objects.requireNonNullElse(prefix, ""));
         Set<String> profiles = Stream.of(source, target).flatMap(it -> Stream.ofNullable(readableProfiles(it, start)))
                 .reduce((one, other) -> new TreeSet<>(one.stream().filter(other::contains).toList())).orElse(null);
         if (profiles != null) {
-            context.terminal().note("One login can't read all applications. Only the shared properties are compared"
-                    + (profiles.isEmpty() ? "." : ", and those of " + String.join(", ", profiles) + "."));
+            context.terminal().note("One login can't read all applications. Only these are compared: shared properties"
+                    + profiles.stream().map(it -> ", " + it).collect(Collectors.joining()) + ".");
         }
         return new StorePair(context, source, target, prefix, profiles);
     }
@@ -51,6 +48,14 @@ record StorePair(CommandContext context, StoreClient source, StoreClient target,
         caller.texts("read").stream().filter(it -> it.matches("%[^.]+\\."))
                 .forEach(it -> profiles.add(it.substring(1, it.length() - 1)));
         return profiles;
+    }
+
+    boolean areSame() {
+        return source.status().has("clusterId") && source.status().text("clusterId").equals(target.status().text("clusterId"));
+    }
+
+    String sameStoreWarning() {
+        return source.name() + " and " + target.name() + " are the same store. Check their URLs.";
     }
 
     ExportedProperties export(StoreClient store) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.OwnNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,7 +22,8 @@ import picocli.CommandLine.Parameters;
 @Command(header = { "raft-config undo 42 --app orders",
         "raft-config undo 42 --app orders --dry-run" }, description = "Take back the changes of one revision, and keep all later ones. Shows them, and asks.", footer = """
 
-                A property stays as it is if it was changed again, or is a secret. rollback restores those too.""")
+                A property stays as it is if it was changed again, is a secret, or had a temporary value.
+        rollback restores those too.""")
 final class UndoCommand implements Runnable {
     @Parameters(paramLabel = "REVISION", description = "The revision to undo, from the history.")
     long revision;
@@ -49,17 +52,17 @@ final class UndoCommand implements Runnable {
         selectChanges();
         String toRollBack = "raft-config rollback " + (revision - 1) + " restores the whole state before that revision.";
         if (undone.isEmpty()) {
-            throw new CommandFailure(ExitCode.REJECTED, "Nothing was changed. Revision " + revision
-                    + " has only properties that were changed again, secrets, or no properties at all.", toRollBack);
+            Stream<String> reasons = skipped.stream().map(it -> OwnNames.shorten(it, context.application))
+                    .map(it -> "! " + it.text("name") + " " + it.text("reason"));
+            throw new CommandFailure(ExitCode.REJECTED,
+                    Stream.of(Stream.of("Nothing of revision " + revision + " can be undone."), reasons, Stream.of(toRollBack))
+                            .flatMap(it -> it).toArray(String[]::new));
         }
         try {
-            boolean isProposal = change.author.approval == null && context.store().send(request(true, true)).json()
-                    .list("changes").stream().anyMatch(it -> it.has("needsApproval"));
-            new ConfirmedWrite(context, context.store(), prefix, asDryRun -> {
-                // A proposal can't have conditions. Its write is bound to the revision at which they hold.
-                requireSuccess(isProposal ? context.store().send(request(true, true)).json() : Json.EMPTY);
-                return request(asDryRun, !isProposal);
-            }, this::completed).run(change.write.isDryRun, isConfirmed);
+            boolean isProposal = change.author.approval == null
+                    && check().list("changes").stream().anyMatch(it -> it.has("needsApproval"));
+            new ConfirmedWrite(context, context.store(), prefix, isProposal ? this::checkedProposal : this::transaction,
+                    this::completed).run(change.write.isDryRun, isConfirmed);
         } catch (CommandFailure failure) {
             throw failure.is("too-large") ? failure.withHint(toRollBack) : failure;
         }
@@ -75,6 +78,8 @@ final class UndoCommand implements Runnable {
             String name = changed.text("name");
             if (changed.has("masked") || changed.has("oldMasked")) {
                 skipped.add(Json.EMPTY.with("name", name).with("reason", "is a secret"));
+            } else if (made.list("plans").stream().anyMatch(it -> endsTemporaryValue(it, name))) {
+                skipped.add(Json.EMPTY.with("name", name).with("reason", "had a temporary value, which would stay for good"));
             } else if (present.getOrDefault(name, 0L) != (isRemoval(changed) ? 0 : revision)) {
                 skipped.add(Json.EMPTY.with("name", name).with("reason", "was changed again"));
             } else {
@@ -83,16 +88,34 @@ final class UndoCommand implements Runnable {
         }
     }
 
+    private static boolean endsTemporaryValue(Json plan, String name) {
+        return plan.text("name").equals(name) && plan.text("kind").equals("END") && !plan.text("event").equals("PLANNED");
+    }
+
     private static boolean isRemoval(Json changed) {
         return changed.text("type").equals("REMOVE");
     }
 
+    /** A dry run, which fails if one of the properties has changed meanwhile. */
+    private Json check() {
+        Json response = context.store().send(transaction(true)).json();
+        requireSuccess(response);
+        return response;
+    }
+
+    /** A proposal can't have conditions. So they are checked here, at the revision to which the write is bound. */
+    private Request checkedProposal(boolean asDryRun) {
+        check();
+        return request(asDryRun, List.of());
+    }
+
+    private Request transaction(boolean asDryRun) {
+        return request(asDryRun, undone.values().stream().map(it -> isRemoval(it) ? it.only("name"::equals).with("absent", true)
+                : it.only("name"::equals).with("revision", revision)).toList());
+    }
+
     /** The names are stored ones, so the request has no application. */
-    private Request request(boolean asDryRun, boolean hasConditions) {
-        List<Json> conditions = undone.values().stream().filter(it -> hasConditions)
-                .map(it -> isRemoval(it) ? it.only("name"::equals).with("absent", true)
-                        : it.only("name"::equals).with("revision", revision))
-                .toList();
+    private Request request(boolean asDryRun, List<Json> conditions) {
         List<Json> changes = undone.values().stream().map(it -> it.only("name"::equals).with("value", it.at("old"))).toList();
         Request request = new Request("POST", "transactions")
                 .body(Json.EMPTY.with("compare", conditions).with("success", changes));

@@ -95,7 +95,7 @@ class ArgumentsTest {
             apply pom.xml --exit-code             | needs --dry-run
             diff a b --store c                    | Leave out --store
             get x --timeout 5                     | such as 500ms or 30s
-            get x --store 127.0.0.1:1             | URLs with commas
+            get x --store 127.0.0.1:1             | separated by commas
             """)
     void rejectsWrongArgumentsWithoutRepeatingAValue(String arguments, String message) {
         assertThat(user.run(arguments.split(" ")).failure(2)).contains(message).doesNotContain("canary");

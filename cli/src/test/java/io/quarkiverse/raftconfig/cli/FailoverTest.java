@@ -121,7 +121,7 @@ class FailoverTest {
         User.Run run = user.run("set", "--trial", "x", "1");
 
         assertThat(run.success()).startsWith("Revision 7");
-        assertThat(run.err()).isEqualTo("Trying on one instance of each application: 1 open\n");
+        assertThat(run.err()).isEqualTo("Trying on one instance of each application: 1 being observed\n");
         assertThat(b.requests().get(0).target()).startsWith("/properties/x?").contains("trial=20s");
     }
 

@@ -59,7 +59,7 @@ class HintsTest {
         store.at("/applications/orders/schema", json("{'live':[]," + declarations + "}"));
         assertThat(user.run("set", "x", "1", "--app", "orders").success())
                 .startsWith("Revision 7: + x: \"1\" (after a restart)\n")
-                .contains("In orders, Shop#x keeps the old value. It was built without live.");
+                .contains("In orders, Shop#x keeps the old value. It was built without quarkus.raft-config.live.");
 
         // An earlier version does not say how it was built.
         store.at("/applications/orders/schema", json("{" + declarations + "}"));

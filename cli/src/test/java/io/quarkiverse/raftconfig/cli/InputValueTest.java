@@ -32,7 +32,7 @@ class InputValueTest {
         for (String text : List.of("hünter2", "hünter2\n", "hünter2\r\n", "hünter2\r", "\r\nhünter2\r\n\r\n")) {
             user.bytes = ("\uFEFF" + text).getBytes(Charset.forName(encoding));
 
-            assertThat(user.run("set", "x", "--secret").err()).isEmpty();
+            assertThat(user.run("set", "x", "--secret").err().contains("empty lines")).isEqualTo(text.startsWith("\r\n"));
         }
 
         assertThat(store.writes()).extracting(FakeStore.Received::body).hasSize(5).containsOnly("hünter2");

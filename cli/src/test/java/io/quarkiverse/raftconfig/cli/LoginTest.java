@@ -50,9 +50,11 @@ class LoginTest {
         user.run("get", "x").success();
         user.variables.put("RAFT_CONFIG_EU_WEST_PASSWORD", "Xy$$42");
         user.run("get", "x").success();
+        user.variables.put("RAFT_CONFIG_PASSWORD", "of ben, for other stores");
+        user.run("get", "x").success();
 
         assertThat(store.requests()).extracting(it -> it.header("Authorization")).containsExactly("Bearer all",
-                basic("ann:Xy$$42"));
+                basic("ben:Xy$$42"), basic("ann:Xy$$42"));
         assertThat(store.requests().get(0).target()).startsWith("/properties/x?");
     }
 

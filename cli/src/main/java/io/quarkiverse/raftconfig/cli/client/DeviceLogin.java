@@ -75,15 +75,15 @@ public record DeviceLogin(StoreClient store, Terminal terminal) {
     /** Returns false if the user was not logged in. The file is removed also if the provider can't be reached. */
     public boolean logOut() {
         Path file = store.settings().loginFile();
-        SavedLogin saved = SavedLogin.find(store.settings());
+        SavedLogin saved = SavedLogin.read(file);
         try {
             boolean existed = Files.deleteIfExists(file);
             if (saved != null && !saved.revoke(provider())) {
-                terminal.note("The identity provider has not revoked the session. End it there.");
+                terminal.note("The identity provider has not revoked the session. End it in your account at the provider.");
             }
             return existed;
         } catch (HttpTransport.NotDelivered e) {
-            terminal.note("The session was not revoked, because " + e.getMessage() + ". End it there.");
+            terminal.note("The session was not revoked, because " + e.getMessage() + ". End it in your account at the provider.");
             return true;
         } catch (IOException e) {
             throw CommandFailure.ofFile("remove", file, e);

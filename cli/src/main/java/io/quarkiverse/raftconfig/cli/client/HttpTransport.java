@@ -111,8 +111,9 @@ record HttpTransport(Connections connections) {
         Response response = Response.of(status, Objects.requireNonNullElse(connection.getHeaderField("ETag"), ""), type,
                 stream == null ? new byte[0] : read(stream, connection.getContentLength()));
         if (request.hasEncodedName() && isOfOtherPath(response)) {
-            throw new NotDelivered("a proxy has changed or rejected the name of the property in the URL. It must pass the path "
-                    + "on without decoding it. For nginx, proxy_pass needs $request_uri or no path at all");
+            throw new NotDelivered("a proxy has changed or rejected the name of the property in the URL"
+                    + (response.isProblem() ? "" : ", or the URL of the store is wrong")
+                    + ". A proxy must pass the path on without decoding it. For nginx, proxy_pass needs $request_uri or no path");
         } else if (status == HttpURLConnection.HTTP_NOT_FOUND && !response.isProblem()) {
             throw new NotDelivered("there is no HTTP API at this path. Check the URL, and quarkus.raft-config.rest.enabled");
         }

@@ -40,10 +40,14 @@ final class SavedLogin {
 
     /** Null if the user has not logged in at all addresses of the store. */
     static @Nullable SavedLogin find(StoreSettings store) {
-        Path file = store.loginFile();
+        SavedLogin saved = read(store.loginFile());
+        return saved != null && saved.content.texts("addresses").containsAll(store.addresses()) ? saved : null;
+    }
+
+    /** Null if the file does not exist. */
+    static @Nullable SavedLogin read(Path file) {
         try {
-            Json content = Files.exists(file) ? Json.parseOrMissing(Files.readAllBytes(file)) : Json.MISSING;
-            return content.texts("addresses").containsAll(store.addresses()) ? new SavedLogin(file, content) : null;
+            return Files.exists(file) ? new SavedLogin(file, Json.parseOrMissing(Files.readAllBytes(file))) : null;
         } catch (IOException e) {
             throw CommandFailure.ofFile("read", file, e);
         }

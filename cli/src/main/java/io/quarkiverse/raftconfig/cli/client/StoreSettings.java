@@ -73,9 +73,9 @@ public final class StoreSettings {
         return get("ca-file").map(this::withHome);
     }
 
-    /** The user of a password for all stores is that for all stores: a script sets both, and the file names a person. */
+    /** Variables win against the file, unless {@code RAFT_CONFIG_USER} belongs to another password than that of this store. */
     Optional<String> user() {
-        return own("password").isPresent() ? get("user")
+        return own("password").isPresent() && variable("password").isPresent() ? get("user")
                 : nonEmpty(variableName("user")).or(() -> variable("user")).or(() -> get("user"));
     }
 
@@ -188,7 +188,7 @@ public final class StoreSettings {
 
     private CommandFailure invalidUrl() {
         return CommandFailure.usage((name == null ? "A store is a name such as staging, or"
-                : (nonEmpty(variableName("url")).isPresent() ? variableName("url") : name + ".url in " + path()) + " must have")
-                + " URLs with commas, such as https://config.example.com. Each begins with http:// or https://.");
+                : (nonEmpty(variableName("url")).isPresent() ? variableName("url") : name + ".url in " + path()) + " must be")
+                + " one or more URLs, separated by commas. Each begins with http:// or https://, as in https://config.example.com.");
     }
 }

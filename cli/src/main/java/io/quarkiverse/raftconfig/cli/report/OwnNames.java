@@ -15,6 +15,10 @@ public final class OwnNames {
     private OwnNames() {
     }
 
+    public static String withoutProfile(String name) {
+        return name.startsWith("%") ? name.substring(name.indexOf('.') + 1) : name;
+    }
+
     /** @param application null to change nothing */
     public static Json shorten(Json response, @Nullable String application) {
         String prefix = "%" + application + ".";

@@ -38,7 +38,7 @@ public final class RestartAdvice {
                 if (usage.text("effect").equals("restart") && mayDiffer && !usage.has("inactiveProfile")
                         && !usage.has("shadowedBy")) {
                     byApplication.computeIfAbsent(applicationOf(usage), it -> new ArrayList<>())
-                            .add(usage.with("name", change.text("name").replaceFirst("^%[^.]*\\.", "")));
+                            .add(usage.with("name", OwnNames.withoutProfile(change.text("name"))));
                 }
             }
         }
@@ -78,7 +78,7 @@ public final class RestartAdvice {
         if (usages.stream().allMatch(it -> it.text("name").startsWith("quarkus."))) {
             return "Quarkus reads such a setting only at the start.";
         } else if (schema.has("live") && schema.list("live").isEmpty()) {
-            return "It was built without live. To avoid restarts, add quarkus.raft-config.live=safe to its "
+            return "It was built without quarkus.raft-config.live. To avoid restarts, set that to safe in its "
                     + "application.properties, and build it again.";
         }
         return "To avoid restarts, make the bean @ConfigScoped, or inject a LiveValue.";

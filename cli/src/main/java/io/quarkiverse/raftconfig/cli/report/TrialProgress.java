@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.cli.report;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -10,7 +11,10 @@ import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 
 /** Shows a line whenever a trial has made progress. */
 public final class TrialProgress implements Predicate<ServerSentEvent> {
-    private static final List<String> STATES = List.of("open", "fine", "objected", "lost", "unable");
+    /** The counts in an event, with their words for people. */
+    private static final List<Map.Entry<String, String>> STATES = List.of(Map.entry("open", "being observed"),
+            Map.entry("fine", "healthy"), Map.entry("objected", "failed"), Map.entry("lost", "lost"),
+            Map.entry("unable", "unable to try"));
 
     private final Terminal terminal;
     private String shown = "";
@@ -36,7 +40,8 @@ public final class TrialProgress implements Predicate<ServerSentEvent> {
             case "some" -> "Trying on one instance in ten";
             default -> "Trying on all instances";
         };
-        String counts = STATES.stream().filter(it -> !step.text(it).equals("0")).map(it -> step.text(it) + " " + it)
+        String counts = STATES.stream().filter(it -> !step.text(it.getKey()).equals("0"))
+                .map(it -> step.text(it.getKey()) + " " + it.getValue())
                 .collect(Collectors.joining(", "));
         return where + (counts.isEmpty() || step.text("step").equals("call") ? "" : ": " + counts);
     }

@@ -45,7 +45,7 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
         report.add("Changed by others", response.list("drift"), ChangeLines::drift);
         report.warn("Secrets that the store lacks", response.texts("missingSecrets"));
         report.warn("Secrets that keep their stored value. To change one, use set --secret", response.texts("keptSecrets"));
-        report.warn("Variables that set no declared property, and keep their names", response.texts("unresolvedVariables"));
+        report.warn("Variables that match no declared property, and are stored under their own names", response.texts("unresolvedVariables"));
         report.warn("Applications that could not check the values", response.texts("unchecked"));
         report.warn("Applications that could not make all checks", response.texts("partlyChecked"));
         report.warnByReason("An application could no longer start", response.list("startProblems"), it -> it.text("name"),
@@ -83,7 +83,7 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
         Set<String> confirmed = Set.copyOf(response.texts("confirmed"));
         List<Json> all = response.has("name") ? List.of(response)
                 : (response.has("proposal") ? response.at("proposal") : response).list("changes");
-        // A change that was made needs nothing any more.
+        // After the write, needsTrial and needsApproval no longer apply.
         boolean isMade = !response.has("dryRun") && !response.has("proposal");
         return all.stream().filter(it -> !confirmed.contains(it.text("name")))
                 .map(it -> isMade ? it.with("needsTrial", null).with("needsApproval", null) : it).toList();

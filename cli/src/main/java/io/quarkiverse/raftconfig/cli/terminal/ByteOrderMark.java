@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/** Editors on Windows and PowerShell begin a text with this mark, which names its encoding. */
+/** Editors on Windows and PowerShell begin a text with this mark, which names its encoding. The store reads it likewise. */
 public final class ByteOrderMark {
     /** UTF-32 comes first, because one of its marks begins like one of UTF-16. */
     private static final List<String> ENCODINGS = List.of("UTF-32LE", "UTF-32BE", "UTF-8", "UTF-16LE", "UTF-16BE");

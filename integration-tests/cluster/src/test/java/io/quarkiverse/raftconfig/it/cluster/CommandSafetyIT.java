@@ -152,7 +152,7 @@ class CommandSafetyIT {
         String apply = "raft-config apply --app orders --mode merge --drift overwrite --dry-run ";
         assertThat(shell.runChecked(apply + ".env").failure(1))
                 .contains("! STALL_SEATS is a variable that sets no declared property");
-        assertThat(shell.runChecked(apply + ".env --unused accept").success()).contains("keep their names:\n! STALL_SEATS\n")
+        assertThat(shell.runChecked(apply + ".env --unused accept").success()).contains("own names:\n! STALL_SEATS\n")
                 .containsPattern(" shop.banner: .*\"Sale now\"").containsPattern(" shop.discount-percent: .*\"9\"")
                 .containsPattern(" quarkus.log.level: .*\"WARN\"");
         assertThat(shell.run(apply + "- < .env").failure(1)).contains("--format=env");
@@ -182,7 +182,7 @@ class CommandSafetyIT {
         shell.runChecked("raft-config set shop.discount-percent 77").success();
         assertThat(shell.run("raft-config get shop.discount-percent --app orders").failure(5)).contains("add --effective");
         assertThat(shell.runChecked("raft-config set orders.title New --app orders").success()).contains("(after a restart",
-                "OrdersResource", "It was built without live");
+                "OrdersResource", "It was built without quarkus.raft-config.live");
 
         soon().untilAsserted(() -> assertThat(shell.run("raft-config list --app orders --effective").output())
                 .containsPattern("shop.discount-percent +77 +a shared value\n")
@@ -192,6 +192,7 @@ class CommandSafetyIT {
         assertThat(shell.run("raft-config get shop.discount-percent --app orders --effective 2> /dev/null").success())
                 .isEqualTo("77\n");
         shell.runChecked("raft-config unset shop.discount-percent").success();
+        assertThat(shell.run("raft-config get limit --app nobody --effective").failure(5)).contains("nobody does not run");
     }
 
     @Test
@@ -211,6 +212,10 @@ class CommandSafetyIT {
                 .containsPattern("~ a: 2 -> 1 +Undo of revision " + first);
         assertThat(shell.run("raft-config set d 4 --app undo --force --at 8h && raft-config list --app undo").success())
                 .containsPattern("\nb +3 .* ends at .*, back to 2\nd +becomes 4 at ");
+        String replacing = shell.run("""
+                raft-config set e 1 --app undo --force --for 8h > /dev/null
+                raft-config set e 2 --app undo --force --json""").json().path("revision").asText();
+        assertThat(shell.run("raft-config undo --app undo --force --yes " + replacing).failure(1)).contains("! e had a temporary");
         assertThat(shell.run("raft-config cancel b --app undo && raft-config plans --app undo").success())
                 .contains("The present value stays.", "\nd ").doesNotContain("\nb ");
     }

@@ -60,6 +60,10 @@ class StoreRunIT {
                 .contains("From local to production: ", "+ shop.banner: \"Hello\"");
         assertThat(shell.run(exports + "raft-config diff local production --app orders").success()).contains("no differences");
 
+        // and it knows its name
+        assertThat(shell.run(exports + "raft-config status --json --store production").json().at("/node/storeName").asText())
+                .isEqualTo("production");
+
         // and a new store has a key for secrets
         assertThat(shell.run(exports + "raft-config status --json").json().at("/node/secrets/key").isTextual()).isTrue();
     }

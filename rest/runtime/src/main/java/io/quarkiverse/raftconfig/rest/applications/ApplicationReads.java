@@ -51,11 +51,11 @@ public record ApplicationReads(Node node, NameRules names) {
         });
     }
 
-    /** Of the running builds that are wanted, and can answer. Only a member can ask them. */
+    /** Of the running builds that are wanted, without those that don't answer. Only a member can ask them. */
     public Uni<List<SchemaDescription>> schemas(Predicate<ApplicationBuild> isWanted) {
         return Multi.createFrom().iterable(MembershipOperations.requireMember(node).applications().builds())
                 .filter(it -> !it.isUnknown() && !it.profiles().isEmpty() && isWanted.test(it))
-                .onItem().transformToUni(this::describe).merge(QUESTIONS_AT_ONCE).collect().asList();
+                .onItem().transformToUni(it -> describe(it).onFailure(Problem.class).recoverWithNull()).merge(QUESTIONS_AT_ONCE).collect().asList();
     }
 
     private Uni<SchemaDescription> describe(ApplicationBuild build) {
