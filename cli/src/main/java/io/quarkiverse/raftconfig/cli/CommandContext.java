@@ -77,7 +77,7 @@ final class CommandContext {
     private final List<StoreClient> stores = new ArrayList<>();
     private @Nullable StoreClient store;
     private boolean hasReadInput;
-    private Remedies remedies = new Remedies(Set.of());
+    private Remedies remedies = new Remedies(Set.of(), "The request");
 
     CommandContext(Terminal terminal, Map<String, String> environment) {
         this.terminal = terminal;
@@ -91,7 +91,8 @@ final class CommandContext {
 
     /** Called when the arguments are parsed. */
     void select(CommandSpec subcommand) {
-        remedies = new Remedies(subcommand.optionsMap().keySet());
+        Object first = subcommand.positionalParameters().isEmpty() ? null : subcommand.positionalParameters().get(0).getValue();
+        remedies = new Remedies(subcommand.optionsMap().keySet(), first instanceof Path file ? "The file " + file : "The value");
     }
 
     Remedies remedies() {

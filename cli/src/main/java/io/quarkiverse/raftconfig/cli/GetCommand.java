@@ -49,7 +49,7 @@ final class GetCommand implements Runnable {
                 .orElseThrow(() -> new CommandFailure(ExitCode.NOT_FOUND, "Nothing is stored for " + name + ", and "
                         + context.application + " reports no value for it. It reports only the properties that it declares."));
         if (!context.printsJson) {
-            context.terminal().note("From " + EffectiveValues.origin(property) + ":");
+            context.terminal().note("From " + EffectiveValues.origin(property) + (property.has("masked") ? "." : ":"));
         }
         return property;
     }

@@ -15,7 +15,8 @@ final class InputValue {
     /** A terminal of Linux drops the rest of a longer line. */
     private static final int TYPED_BYTES_MAX = 4094;
     private static final String FROM_FILE = "Pass it from a file instead: raft-config set NAME --secret < FILE";
-    private static final Pattern ONE_LINE = Pattern.compile("[\r\n]*+([^\r\n]*+)[\r\n]*+");
+    /** With blank lines around it. */
+    private static final Pattern ONE_LINE = Pattern.compile("(?:[ \t]*+[\r\n])*+([^\r\n]*+)\\s*+");
     /** The command {@code echo} of Windows keeps quotes, and the space before a pipe. */
     private static final Pattern PADDED = Pattern.compile("\\h.*|.*\\h|([\"']).*\\1");
 

@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -50,7 +52,8 @@ final class UndoCommand implements Runnable {
     @Override
     public void run() {
         selectChanges();
-        String toRollBack = "raft-config rollback " + (revision - 1) + " restores the whole state before that revision.";
+        String toRollBack = "To restore the whole state before it, run raft-config rollback " + (revision - 1)
+                + " with the same --store, --app and --prefix.";
         if (undone.isEmpty()) {
             Stream<String> reasons = skipped.stream().map(it -> OwnNames.shorten(it, context.application))
                     .map(it -> "! " + it.text("name") + " " + it.text("reason"));
@@ -86,6 +89,24 @@ final class UndoCommand implements Runnable {
                 undone.put(name, changed);
             }
         }
+        leaveOutChangedLists(present);
+    }
+
+    /** Undoing only some elements could leave a gap, or mix two versions of a list. */
+    private void leaveOutChangedLists(Map<String, Long> present) {
+        Set<String> changed = Stream
+                .concat(skipped.stream().map(it -> it.text("name")), present.entrySet().stream().filter(it -> it.getValue() > revision).map(Map.Entry::getKey))
+                .filter(it -> it.contains("[")).map(UndoCommand::listOf).collect(Collectors.toSet());
+        for (String name : List.copyOf(undone.keySet())) {
+            if (name.contains("[") && changed.contains(listOf(name))) {
+                undone.remove(name);
+                skipped.add(Json.EMPTY.with("name", name).with("reason", "belongs to a list that can't be undone as a whole"));
+            }
+        }
+    }
+
+    private static String listOf(String element) {
+        return element.substring(0, element.indexOf('['));
     }
 
     private static boolean endsTemporaryValue(Json plan, String name) {

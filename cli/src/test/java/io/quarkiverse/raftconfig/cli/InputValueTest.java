@@ -29,7 +29,7 @@ class InputValueTest {
     @ParameterizedTest
     @ValueSource(strings = { "UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE" })
     void aPasswordLosesItsMarkAndItsLineBreaks(String encoding) {
-        for (String text : List.of("hünter2", "hünter2\n", "hünter2\r\n", "hünter2\r", "\r\nhünter2\r\n\r\n")) {
+        for (String text : List.of("hünter2", "hünter2\n", "hünter2\r\n", "hünter2\r", "\r\nhünter2\r\n \r\n")) {
             user.bytes = ("\uFEFF" + text).getBytes(Charset.forName(encoding));
 
             assertThat(user.run("set", "x", "--secret").err().contains("empty lines")).isEqualTo(text.startsWith("\r\n"));
@@ -58,7 +58,7 @@ class InputValueTest {
 
     @Test
     void rejectsUtf16WithoutAMark() {
-        user.bytes = "canary".getBytes(StandardCharsets.UTF_16LE);
+        user.bytes = "пароль\r\n".getBytes(StandardCharsets.UTF_16LE);
 
         assertThat(user.run("set", "x", "--secret").failure(2)).contains("Standard input has an unknown encoding");
         assertThat(store.requests()).isEmpty();

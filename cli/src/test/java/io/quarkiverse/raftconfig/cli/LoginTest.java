@@ -85,6 +85,9 @@ class LoginTest {
         Files.writeString(file, "default=a", StandardCharsets.UTF_16LE);
         assertThat(user.run("get", "x").failure(2)).contains(file + " has an unknown encoding");
 
+        Files.writeString(file, "default=a # the usual one");
+        assertThat(user.run("get", "x").failure(2)).contains("default in " + file);
+
         Files.writeString(file, "default=a\na.url=config.example.com");
         assertThat(user.run("get", "x").failure(2)).contains("a.url in " + file, "https://");
     }

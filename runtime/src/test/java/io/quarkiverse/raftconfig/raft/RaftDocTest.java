@@ -46,7 +46,7 @@ class RaftDocTest {
         String page = Files.readString(PAGE);
         assertThat(find(EXCERPT)).isNotEmpty().allSatisfy(excerpt -> {
             String above = page.substring(0, excerpt.start());
-            int link = above.lastIndexOf("](../runtime/src/test/resources/conversations/") + 2;
+            int link = above.lastIndexOf("](../../runtime/src/test/resources/conversations/") + 2;
             Path scene = PAGE.resolveSibling(above.substring(link, above.indexOf(')', link)));
             assertThat(Files.readString(scene)).contains(excerpt.group(1));
         });

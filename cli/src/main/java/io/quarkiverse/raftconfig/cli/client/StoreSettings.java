@@ -47,9 +47,13 @@ public final class StoreSettings {
         if (chosen == null) {
             throw CommandFailure.usage(
                     "No store is selected. Add --store with a name or a URL, such as --store http://localhost:8080,",
-                    "or set RAFT_CONFIG_STORE. See raft-config --help.");
+                    "or set RAFT_CONFIG_STORE, or add a line default=NAME to " + path()
+                            + (Files.exists(path()) ? "." : ", which does not exist yet."));
         }
         this.name = NAME.matcher(chosen).matches() ? chosen : null;
+        if (given == null && name == null && !chosen.contains("://")) {
+            throw CommandFailure.usage("default in " + path() + " must be the name of a store, with nothing after it.");
+        }
         String urls = name == null ? chosen
                 : own("url").orElseThrow(
                         () -> CommandFailure.usage("The store " + chosen + " is unknown. Add " + chosen + ".url to "

@@ -43,7 +43,8 @@ public final class ChangeLines {
 
     private static List<String> notes(Json change) {
         List<String> notes = new ArrayList<>();
-        if (change.has("effect")) {
+        // An overridden value has no effect.
+        if (change.has("effect") && !change.has("shadowedBy")) {
             notes.add(effect(change));
         }
         List<String> users = change.list("usedBy").stream().map(it -> it.text("application")).distinct().toList();
@@ -64,7 +65,7 @@ public final class ChangeLines {
         }
         change.list("hides").forEach(it -> notes.add("hides " + (it.text("name").startsWith("%") ? it.text("name") + ": "
                 : "the shared value ") + ValueFormat.quoted(it, "value")));
-        if (change.has("didYouMean")) {
+        if (change.has("didYouMean") && (change.has("value") || change.has("masked"))) {
             notes.add("did you mean " + change.text("didYouMean") + "?");
         }
         if (change.has("planned")) {

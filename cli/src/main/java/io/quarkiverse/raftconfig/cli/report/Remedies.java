@@ -17,8 +17,9 @@ import io.quarkiverse.raftconfig.cli.client.Json;
  * is chosen by the {@code code} of the reason alone. A reason without a known code gets none.
  *
  * @param options the names of the options of the running subcommand. A remedy that names any other option is left out
+ * @param body what the running subcommand sends, such as {@code The file a.yaml}
  */
-public record Remedies(Set<String> options) {
+public record Remedies(Set<String> options, String body) {
     private static final String ACCEPT_UNREADABLE = "An administrator can go on anyway, with --unreadable=accept.";
     private static final String LIST_PROPOSALS = "raft-config proposals lists the open proposals.";
 
@@ -111,6 +112,6 @@ public record Remedies(Set<String> options) {
         if (option != null && options.contains(option)) {
             return option;
         }
-        return field.equals("body") ? "The file" : field;
+        return field.equals("body") ? body : field;
     }
 }

@@ -6,6 +6,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Editors on Windows and PowerShell begin a text with this mark, which names its encoding. The store reads it likewise. */
 public final class ByteOrderMark {
@@ -30,7 +31,7 @@ public final class ByteOrderMark {
                         : encoding.newDecoder().decode(ByteBuffer.wrap(rest)).toString().getBytes(StandardCharsets.UTF_8);
             }
         }
-        if (text.length >= 2 && (text[0] == 0 || text[1] == 0)) {
+        if (text.length % 2 == 0 && IntStream.range(0, text.length).anyMatch(i -> text[i] == 0)) {
             throw new CharacterCodingException();
         }
         return text;

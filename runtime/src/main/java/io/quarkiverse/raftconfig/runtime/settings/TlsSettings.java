@@ -33,7 +33,8 @@ public final class TlsSettings {
             + key("peer.insecure")
             + "=true to communicate without TLS: then anyone who reaches the peer port can write every property";
 
-    static final String HOW_TO_CREATE = "with POST /applications/{application}/tokens. The shared token is printed by: "
+    static final String HOW_TO_CREATE = "with raft-config token create, or POST /applications/{application}/tokens. "
+            + "The shared token is printed by: "
             + "java -jar quarkus-app/quarkus-run.jar raft-config-tool token";
 
     private TlsSettings() {

@@ -140,6 +140,8 @@ class CommandSafetyIT {
                 test ! -e -""").success()).contains("+ word: \"hi\"", "+ dash: \"-\"", "3 changes");
 
         assertThat(shell.run("raft-config list --json > /dev/full").failure(2)).contains("The output is incomplete");
+        assertThat(shell.run("raft-config set closed --secret <&-").failure(2)).contains("Standard input is empty");
+        assertThat(shell.run("raft-config backup - <&- >&-").failure(2)).contains("The output is incomplete");
         assertThat(shell.run("raft-config export cert --app oders").failure(5)).contains("Did you mean orders?");
         assertThat(shell.run("raft-config diff staging production --app oders").failure(5)).contains("Did you mean orders?");
         assertThat(home.resolve("cert")).hasSize(6);
@@ -163,7 +165,7 @@ class CommandSafetyIT {
                 ---
                 {apiVersion: v1, kind: ConfigMap, metadata: {name: orders}, data: {SHOP_BANNER: Mapped}}
                 """);
-        assertThat(shell.run(apply + "all.yaml").failure(1)).contains("the Service orders in document 1", "--skip=refused");
+        assertThat(shell.run(apply + "all.yaml").failure(1)).contains("all.yaml has the Service orders in document 1", "--skip=refused");
         assertThat(shell.runChecked(apply + "all.yaml --skip refused").success()).containsPattern(" shop.banner: .*\"Mapped\"")
                 .contains("Left out:\n! The file has the Service orders");
     }
@@ -200,13 +202,15 @@ class CommandSafetyIT {
         String first = shell
                 .run("""
                         raft-config set a 1 --app undo --force > /dev/null
-                        printf 'a=2\\nb=2\\nc=2' | raft-config apply - --app undo --force --unused accept --drift overwrite --yes --json""")
+                        printf 'a=2\\nb=2\\nc=2\\nh[0]=2' | raft-config apply - --app undo --force --unused accept --drift overwrite --yes --json""")
                 .json().path("revision").asText();
         assertThat(shell.run("raft-config set b 3 --app undo --force --for 8h").success())
                 .containsPattern("^Revision \\d+: ~ b: \"2\" -> \"3\" \\(.*until ");
 
+        shell.run("raft-config set 'h[1]' 3 --app undo --force").success();
+
         assertThat(shell.run("raft-config undo --app undo --force --yes " + first).success()).contains("~ a: \"2\" -> \"1\"",
-                "- c: \"2\"", "! b was changed again");
+                "- c: \"2\"", "! b was changed again", "! h[0] belongs to a list");
 
         assertThat(shell.run("raft-config history --app undo").success())
                 .containsPattern("~ a: 2 -> 1 +Undo of revision " + first);

@@ -24,6 +24,8 @@ final class EnvFile {
     private static final Pattern DOUBLE_QUOTED = Pattern.compile("(?s)\"((?:[^\"\\\\]++|\\\\.)*+)\"");
     /** A comment begins with a blank and {@code #}. Typographic quotes come from a word processor, and are a mistake. */
     private static final Pattern UNQUOTED = Pattern.compile("(?![\"'\u201c\u201e\u2018])((?:\\h*+(?<!\\h(?=#))[^\\h\n]++)*+)");
+    /** After an unquoted value. A shell would set it too. */
+    private static final Pattern SECOND_VARIABLE = Pattern.compile("(?![\"'])\\S*+\\h++(?:export\\h++)?\\w++=");
     private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\"\\\\$])");
 
     private final String text;
@@ -52,6 +54,9 @@ final class EnvFile {
         String value = value();
         if (value == null || take(IGNORED) == null) {
             throw invalid(start, "must have its whole value in straight quotes, or in none");
+        }
+        if (name.group().strip().startsWith("export") && SECOND_VARIABLE.matcher(text).region(name.end(), position).lookingAt()) {
+            throw invalid(start, "must export only one variable");
         }
         values.add(name.group(1), value);
         values.markVariable(name.group(1));

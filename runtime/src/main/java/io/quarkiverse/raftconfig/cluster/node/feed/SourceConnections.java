@@ -29,7 +29,7 @@ final class SourceConnections {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".node.feed.Sources");
 
     static final String WITHDRAWN = "the store does not know the token in quarkus.raft-config.follow-token. It was withdrawn, or was "
-            + "created after the backup from which the store was restored. Create a new one with POST /applications/{application}/tokens";
+            + "created after the backup from which the store was restored. Create a new one: raft-config token create --app NAME";
 
     /** See {@link FollowerNode#firstAnswer}. */
     final CompletableFuture<Void> firstAnswer = new CompletableFuture<>();
