@@ -92,7 +92,8 @@ final class CommandContext {
     /** Called when the arguments are parsed. */
     void select(CommandSpec subcommand) {
         Object first = subcommand.positionalParameters().isEmpty() ? null : subcommand.positionalParameters().get(0).getValue();
-        remedies = new Remedies(subcommand.optionsMap().keySet(), first instanceof Path file ? "The file " + file : "The value");
+        remedies = new Remedies(subcommand.optionsMap().keySet(),
+                first instanceof Path file ? "The file " + file : "The value");
     }
 
     Remedies remedies() {

@@ -79,7 +79,9 @@ final class PromoteCommand implements Runnable {
 
     private Request request(StorePair stores, ExportedProperties export, boolean asDryRun) {
         Request request = context.request("POST", "import").body(export.file()).with("logLevels", "keep")
-                .with("replaceProfiles", stores.profiles() == null || !guards.mode.equals("replace") ? null : String.join(",", stores.profiles()))
+                .with("replaceProfiles",
+                        stores.profiles() == null || !guards.mode.equals("replace") ? null
+                                : String.join(",", stores.profiles()))
                 .with("commit", stores.source().name() + "#" + export.revision());
         return change.addTo(guards.addTo(request, "promotion"), asDryRun, context.terminal());
     }

@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(header = { "raft-config undo 42 --app orders",
         "raft-config undo 42 --app orders --dry-run" }, description = "Take back the changes of one revision, and keep all later ones. Shows them, and asks.", footer = """
 
-                A property stays as it is if it was changed again, is a secret, or had a temporary value.
-        rollback restores those too.""")
+                        A property stays as it is if it was changed again, is a secret, or had a temporary value.
+                rollback restores those too.""")
 final class UndoCommand implements Runnable {
     @Parameters(paramLabel = "REVISION", description = "The revision to undo, from the history.")
     long revision;
@@ -95,7 +95,8 @@ final class UndoCommand implements Runnable {
     /** Undoing only some elements could leave a gap, or mix two versions of a list. */
     private void leaveOutChangedLists(Map<String, Long> present) {
         Set<String> changed = Stream
-                .concat(skipped.stream().map(it -> it.text("name")), present.entrySet().stream().filter(it -> it.getValue() > revision).map(Map.Entry::getKey))
+                .concat(skipped.stream().map(it -> it.text("name")),
+                        present.entrySet().stream().filter(it -> it.getValue() > revision).map(Map.Entry::getKey))
                 .filter(it -> it.contains("[")).map(UndoCommand::listOf).collect(Collectors.toSet());
         for (String name : List.copyOf(undone.keySet())) {
             if (name.contains("[") && changed.contains(listOf(name))) {

@@ -16,18 +16,20 @@ class EffectiveValuesTest {
     @BeforeEach
     void runOrders() {
         store.at("/applications", json("{'applications':[{'name':'orders','builds':[{'id':'b'}]}],'notRunning':['mail']}"));
-        store.at("/applications/orders/schema", json("""
-                {'deployed':[{'name':'file','value':'1','source':'PropertiesConfigSource[source=application.properties]','ordinal':250},
-                 {'name':'mounted','value':'2','source':'PropertiesConfigSource[source=application.properties]','ordinal':260},
-                 {'name':'own','value':'3','source':'DefaultValuesConfigSource'},
-                 {'name':'tried','value':'4','source':'DefaultValuesConfigSource'},
-                 {'name':'variable','masked':true,'source':'EnvConfigSource','ordinal':300},
-                 {'name':'quarkus.log.level','value':'INFO','source':'Runtime Values'}]}"""));
-        store.at("/applications/orders/effective", json("""
-                {'properties':[{'name':'%orders.own','value':'5','effective':true},
-                 {'name':'%orders.tried','value':'6','effective':false},
-                 {'name':'own','value':'7','effective':false,'shadowedBy':{'source':'raft-config'}},
-                 {'name':'variable','value':'8','effective':false,'shadowedBy':{'source':'EnvConfigSource','ordinal':300}}]}"""));
+        store.at("/applications/orders/schema",
+                json("""
+                        {'deployed':[{'name':'file','value':'1','source':'PropertiesConfigSource[source=application.properties]','ordinal':250},
+                         {'name':'mounted','value':'2','source':'PropertiesConfigSource[source=application.properties]','ordinal':260},
+                         {'name':'own','value':'3','source':'DefaultValuesConfigSource'},
+                         {'name':'tried','value':'4','source':'DefaultValuesConfigSource'},
+                         {'name':'variable','masked':true,'source':'EnvConfigSource','ordinal':300},
+                         {'name':'quarkus.log.level','value':'INFO','source':'Runtime Values'}]}"""));
+        store.at("/applications/orders/effective",
+                json("""
+                        {'properties':[{'name':'%orders.own','value':'5','effective':true},
+                         {'name':'%orders.tried','value':'6','effective':false},
+                         {'name':'own','value':'7','effective':false,'shadowedBy':{'source':'raft-config'}},
+                         {'name':'variable','value':'8','effective':false,'shadowedBy':{'source':'EnvConfigSource','ordinal':300}}]}"""));
     }
 
     @Test

@@ -83,7 +83,8 @@ public record DeviceLogin(StoreClient store, Terminal terminal) {
             }
             return existed;
         } catch (HttpTransport.NotDelivered e) {
-            terminal.note("The session was not revoked, because " + e.getMessage() + ". End it in your account at the provider.");
+            terminal.note(
+                    "The session was not revoked, because " + e.getMessage() + ". End it in your account at the provider.");
             return true;
         } catch (IOException e) {
             throw CommandFailure.ofFile("remove", file, e);

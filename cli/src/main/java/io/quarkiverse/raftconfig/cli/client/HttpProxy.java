@@ -37,7 +37,8 @@ record HttpProxy(String variable, URI uri) {
                 : List.of("http_proxy");
         String variable = variables.stream().filter(it -> !environment.getOrDefault(it, "").isBlank()).findFirst().orElse(null);
         String host = hostOf(target);
-        String exceptions = environment.getOrDefault(environment.getOrDefault("no_proxy", "").isBlank() ? "NO_PROXY" : "no_proxy", "");
+        String exceptions = environment
+                .getOrDefault(environment.getOrDefault("no_proxy", "").isBlank() ? "NO_PROXY" : "no_proxy", "");
         if (variable == null || isLoopback(target) || Stream.of(exceptions.toLowerCase(Locale.ROOT).split("[,\\s]+"))
                 .anyMatch(it -> matches(it, host, target.getPort()))) {
             return null;

@@ -45,7 +45,8 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
         report.add("Changed by others", response.list("drift"), ChangeLines::drift);
         report.warn("Secrets that the store lacks", response.texts("missingSecrets"));
         report.warn("Secrets that keep their stored value. To change one, use set --secret", response.texts("keptSecrets"));
-        report.warn("Variables that match no declared property, and are stored under their own names", response.texts("unresolvedVariables"));
+        report.warn("Variables that match no declared property, and are stored under their own names",
+                response.texts("unresolvedVariables"));
         report.warn("Applications that could not check the values", response.texts("unchecked"));
         report.warn("Applications that could not make all checks", response.texts("partlyChecked"));
         report.warnByReason("An application could no longer start", response.list("startProblems"), it -> it.text("name"),

@@ -118,7 +118,9 @@ public class ApiResource {
         this.files = new PropertyFiles(responses, writeResponses, client, overrideResolver, usageReporter.usageAnalyzer(),
                 new OverrideSearch(client, usageReporter, build),
                 new VariableNames(node instanceof MemberNode ? applications::schemas
-                        : isWanted -> Uni.createFrom().item(isWanted.test(build) ? List.of(usageReporter.describe(values)) : List.of()), build, client),
+                        : isWanted -> Uni.createFrom()
+                                .item(isWanted.test(build) ? List.of(usageReporter.describe(values)) : List.of()),
+                        build, client),
                 () -> node instanceof MemberNode member ? member.applications().builds() : List.of(build));
         this.watches = new WatchReads(responses, client, intervals);
         this.spring = new SpringReads(responses, client, overrideResolver);

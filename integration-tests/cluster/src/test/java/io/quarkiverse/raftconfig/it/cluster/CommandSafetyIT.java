@@ -165,7 +165,8 @@ class CommandSafetyIT {
                 ---
                 {apiVersion: v1, kind: ConfigMap, metadata: {name: orders}, data: {SHOP_BANNER: Mapped}}
                 """);
-        assertThat(shell.run(apply + "all.yaml").failure(1)).contains("all.yaml has the Service orders in document 1", "--skip=refused");
+        assertThat(shell.run(apply + "all.yaml").failure(1)).contains("all.yaml has the Service orders in document 1",
+                "--skip=refused");
         assertThat(shell.runChecked(apply + "all.yaml --skip refused").success()).containsPattern(" shop.banner: .*\"Mapped\"")
                 .contains("Left out:\n! The file has the Service orders");
     }
@@ -219,7 +220,8 @@ class CommandSafetyIT {
         String replacing = shell.run("""
                 raft-config set e 1 --app undo --force --for 8h > /dev/null
                 raft-config set e 2 --app undo --force --json""").json().path("revision").asText();
-        assertThat(shell.run("raft-config undo --app undo --force --yes " + replacing).failure(1)).contains("! e had a temporary");
+        assertThat(shell.run("raft-config undo --app undo --force --yes " + replacing).failure(1))
+                .contains("! e had a temporary");
         assertThat(shell.run("raft-config cancel b --app undo && raft-config plans --app undo").success())
                 .contains("The present value stays.", "\nd ").doesNotContain("\nb ");
     }

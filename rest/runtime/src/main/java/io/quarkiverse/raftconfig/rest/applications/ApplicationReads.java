@@ -55,7 +55,8 @@ public record ApplicationReads(Node node, NameRules names) {
     public Uni<List<SchemaDescription>> schemas(Predicate<ApplicationBuild> isWanted) {
         return Multi.createFrom().iterable(MembershipOperations.requireMember(node).applications().builds())
                 .filter(it -> !it.isUnknown() && !it.profiles().isEmpty() && isWanted.test(it))
-                .onItem().transformToUni(it -> describe(it).onFailure(Problem.class).recoverWithNull()).merge(QUESTIONS_AT_ONCE).collect().asList();
+                .onItem().transformToUni(it -> describe(it).onFailure(Problem.class).recoverWithNull()).merge(QUESTIONS_AT_ONCE)
+                .collect().asList();
     }
 
     private Uni<SchemaDescription> describe(ApplicationBuild build) {

@@ -55,7 +55,8 @@ final class EnvFile {
         if (value == null || take(IGNORED) == null) {
             throw invalid(start, "must have its whole value in straight quotes, or in none");
         }
-        if (name.group().strip().startsWith("export") && SECOND_VARIABLE.matcher(text).region(name.end(), position).lookingAt()) {
+        if (name.group().strip().startsWith("export")
+                && SECOND_VARIABLE.matcher(text).region(name.end(), position).lookingAt()) {
             throw invalid(start, "must export only one variable");
         }
         values.add(name.group(1), value);

@@ -60,7 +60,8 @@ public final class ImportTextReport {
         text.addByReason("Rejected", body.path("violations"), "field", "message");
         text.add("Changed by others", body.path("drift"), ImportTextReport::drift);
         text.add("Secrets that the store lacks", body.path("missingSecrets"), it -> "! " + it.asText());
-        text.add("Variables that match no declared property, and are stored under their own names", body.path("unresolvedVariables"),
+        text.add("Variables that match no declared property, and are stored under their own names",
+                body.path("unresolvedVariables"),
                 it -> "! " + it.asText());
         text.add("Applications that could not check the values", body.path("unchecked"), it -> "! " + it.asText());
         text.add("Applications that could not make all checks", body.path("partlyChecked"), it -> "! " + it.asText());

@@ -44,7 +44,8 @@ class OtherToolsFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "canary", "B: canary", "export B=1 C=canary", "export B=1; export C=canary", "B=\"canary", "B='can'ary", "B=\u201ccanary\u201d" })
+    @ValueSource(strings = { "canary", "B: canary", "export B=1 C=canary", "export B=1; export C=canary", "B=\"canary",
+            "B='can'ary", "B=\u201ccanary\u201d" })
     void anInvalidLineIsNamedButNotQuoted(String line) {
         assertThatThrownBy(() -> FileFormat.ENV.read("A=1\r\n" + line + "\r\n", LIMIT)).hasMessageContaining("line 2")
                 .message().doesNotContain("canary");
