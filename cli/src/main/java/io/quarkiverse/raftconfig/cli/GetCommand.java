@@ -58,7 +58,7 @@ final class GetCommand implements Runnable {
         try {
             return context.store().send(read.addTo(context.request("GET", "properties", name))).json();
         } catch (CommandFailure failure) {
-            if (!failure.is("not-found") || name.startsWith("%")) {
+            if (!failure.is("not-found") || name.startsWith("%") || read.revision != null) {
                 throw failure;
             }
             throw failure.withHint(context.application == null ? "Without --app, this looks only for the shared property."

@@ -187,7 +187,8 @@ class ArchitectureTest {
                 "runtime.uses",
                 "properties.secrets");
         arrows.put(".rest.properties", properties);
-        arrows.put(".rest.imports", and(properties, "rest.properties", "rest.files"));
+        // SmallRye Config knows which property an environment variable sets.
+        arrows.put(".rest.imports", with(and(properties, "rest.properties", "rest.files"), SMALLRYE_CONFIG));
         arrows.put(".rest.applications", and(properties, "rest.properties", "rest.cluster", "raft.codec"));
         arrows.put(".rest",
                 with(and(properties, "rest.properties", "rest.imports", "rest.applications", "rest.files", "rest.stream",

@@ -56,6 +56,7 @@ public record Remedies(Set<String> options, String body) {
             remedy("too-many-removals", "If that is intended, add --max-removals={count}."),
             remedy("drift", "To leave these properties alone, add --drift=keep.", "To overwrite them, add --drift=overwrite."),
             remedy("profile-required", "Add --profile={profiles}, or --profile=prod if you want the values for prod."),
+            remedy("file-empty", "To remove all properties on purpose, apply {} with --format=json."),
             remedy("file-is-flagd", "Import it with --format=flagd."),
             remedy("file-looks-like-yaml", "Add --format=yaml, or --format=properties if it is a .properties file."),
             remedy("file-looks-like-env", "Add --format=env."),

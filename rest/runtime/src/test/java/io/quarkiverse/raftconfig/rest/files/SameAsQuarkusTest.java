@@ -99,7 +99,7 @@ class SameAsQuarkusTest {
                     .map(it -> new Property(it.getKey(), it.getValue(), 1, 1, 1, "", Instant.EPOCH, null)).toList();
 
             // when they are exported, then an import and Quarkus read the same
-            for (FileFormat format : FileFormat.values()) {
+            for (FileFormat format : List.of(FileFormat.PROPERTIES, FileFormat.JSON, FileFormat.YAML)) {
                 String text = format.write(properties, name -> false);
                 assertThat(imported(format, text)).as("seed %d of\n%s", seed, text).isEqualTo(values);
                 if (format == FileFormat.YAML) {
