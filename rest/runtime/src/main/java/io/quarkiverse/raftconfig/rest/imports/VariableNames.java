@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -66,8 +66,8 @@ public record VariableNames(Function<Predicate<ApplicationBuild>, Uni<List<Schem
         variableByName.putAll(setBy(environment,
                 environment.keySet().stream().map(StringUtil::toLowerCaseAndDotted).filter(it -> isElement(it, declared))));
 
-        SortedMap<String, @Nullable String> values = new TreeMap<>(file.values());
-        SortedSet<String> unresolved = new TreeSet<>(file.variables());
+        NavigableMap<String, @Nullable String> values = new TreeMap<>(file.values());
+        NavigableSet<String> unresolved = new TreeSet<>(file.variables());
         variableByName.values().forEach(values::remove);
         variableByName.values().forEach(unresolved::remove);
         // As in an application, a variable wins against a file.
