@@ -149,8 +149,13 @@ class CommandSafetyIT {
 
     @Test
     void variablesGetTheNamesThatTheServiceDeclares() throws IOException {
-        Files.writeString(home.resolve(".env"), "\uFEFFexport SHOP_BANNER=\"Sale now\"\r\n\r\nSHOP_DISCOUNT_PERCENT=9\r\n"
-                + "QUARKUS_LOG_LEVEL=WARN\r\nSTALL_SEATS=9\r\n", StandardCharsets.UTF_16LE);
+        Files.writeString(home.resolve(".env"), """
+                \uFEFFexport SHOP_BANNER="Sale now"
+
+                SHOP_DISCOUNT_PERCENT=9
+                QUARKUS_LOG_LEVEL=WARN
+                STALL_SEATS=9
+                """.replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
         String apply = "raft-config apply --app orders --mode merge --drift overwrite --dry-run ";
         assertThat(shell.runChecked(apply + ".env").failure(1))
                 .contains("! STALL_SEATS is a variable that sets no declared property");

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -70,7 +71,7 @@ final class Terminal implements AutoCloseable {
     }
 
     private Path script(String commands) throws IOException {
-        Path script = files.resolve("%02d.sh".formatted(++commandCount));
+        Path script = files.resolve(String.format(Locale.ROOT, "%02d.sh", ++commandCount));
         Files.writeString(outputOf(script), "");
         return Files.writeString(script, commands);
     }

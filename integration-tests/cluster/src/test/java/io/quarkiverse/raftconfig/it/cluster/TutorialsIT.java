@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -162,7 +163,7 @@ class TutorialsIT {
         } else {
             Instant deadline = Instant.now().plusSeconds(READS.matcher(commands).matches() ? 80 : 0);
             String output = soon().atMost(Duration.ofMinutes(20)).pollInterval(Duration.ofSeconds(1)).until(
-                    () -> terminal.run(commands).output(), it -> matches(step.output(), it) || Instant.now().isAfter(deadline));
+                    () -> terminal.run(commands).output(), it -> matches(Objects.requireNonNull(step.output()), it) || Instant.now().isAfter(deadline));
             softly.assertThat(matches(step.output(), output)).as(difference(step, output)).isTrue();
         }
     }
