@@ -163,7 +163,8 @@ class TutorialsIT {
         } else {
             Instant deadline = Instant.now().plusSeconds(READS.matcher(commands).matches() ? 80 : 0);
             String output = soon().atMost(Duration.ofMinutes(20)).pollInterval(Duration.ofSeconds(1)).until(
-                    () -> terminal.run(commands).output(), it -> matches(Objects.requireNonNull(step.output()), it) || Instant.now().isAfter(deadline));
+                    () -> terminal.run(commands).output(),
+                    it -> matches(Objects.requireNonNull(step.output()), it) || Instant.now().isAfter(deadline));
             softly.assertThat(matches(step.output(), output)).as(difference(step, output)).isTrue();
         }
     }
