@@ -815,12 +815,12 @@
             </properties>
         </profile>
         <profile>
-            <!-- Nothing but KeycloakIT and TeamsIT: ./mvnw verify -Pkeycloak -pl integration-tests/keycloak -am -->
+            <!-- Nothing but the tests with Keycloak: ./mvnw verify -Pkeycloak -pl integration-tests/keycloak -am -->
             <id>keycloak</id>
             <properties>
                 <test>none</test>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>KeycloakIT,TeamsIT</it.test>
+                <it.test>KeycloakIT,TeamsIT,CommandLoginIT</it.test>
                 <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
             </properties>
         </profile>
