@@ -4,13 +4,13 @@ import static io.quarkiverse.raftconfig.cli.FakeStore.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.cli.terminal.StreamKind;
@@ -27,7 +27,7 @@ class InputValueTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE" })
+    @ValueSource(strings = { "UTF-8", "UTF-16LE", "UTF-16BE" })
     void aPasswordLosesItsMarkAndItsLineBreaks(String encoding) {
         for (String text : List.of("hünter2", "hünter2\n", "hünter2\r\n", "hünter2\r", "\r\nhünter2\r\n \r\n")) {
             user.bytes = ("\uFEFF" + text).getBytes(Charset.forName(encoding));
@@ -56,9 +56,10 @@ class InputValueTest {
         assertThat(user.run("set", "x", "--secret").err()).contains("quotes or a space").doesNotContain("canary");
     }
 
-    @Test
-    void rejectsUtf16WithoutAMark() {
-        user.bytes = "пароль\r\n".getBytes(StandardCharsets.UTF_16LE);
+    @ParameterizedTest
+    @CsvSource({ "UTF-16LE,false", "UTF-32LE,true", "UTF-32BE,true" })
+    void rejectsOtherEncodings(String encoding, boolean hasMark) {
+        user.bytes = ((hasMark ? "\uFEFF" : "") + "пароль\r\n").getBytes(Charset.forName(encoding));
 
         assertThat(user.run("set", "x", "--secret").failure(2)).contains("Standard input has an unknown encoding");
         assertThat(store.requests()).isEmpty();

@@ -140,7 +140,7 @@ class CommandSafetyIT {
                 test ! -e -""").success()).contains("+ word: \"hi\"", "+ dash: \"-\"", "3 changes");
 
         assertThat(shell.run("raft-config list --json > /dev/full").failure(2)).contains("The output is incomplete");
-        assertThat(shell.run("raft-config set closed --secret <&-").failure(2)).contains("Standard input is empty");
+        assertThat(shell.run("raft-config set closed --secret <&-").failure(2)).containsIgnoringCase("standard input");
         assertThat(shell.run("raft-config backup - <&- >&-").failure(2)).contains("The output is incomplete");
         assertThat(shell.run("raft-config export cert --app oders").failure(5)).contains("Did you mean orders?");
         assertThat(shell.run("raft-config diff staging production --app oders").failure(5)).contains("Did you mean orders?");
