@@ -57,7 +57,7 @@ class TutorialsIT {
             "(?<=\"leader\":\"orders-)[123]",
             "(?<=\"commitIndex\":)\\d+"));
     /** These only read, so they can be repeated until a server has started or a change has arrived. */
-    private static final Pattern READS = Pattern.compile("(?:(?:curl|grep|health)\\b.*\n)+");
+    private static final Pattern READS = Pattern.compile("(?:(?:curl|grep|health|raft-config list)\\b.*\n)+");
 
     private final Map<String, String> ports = new HashMap<>();
     private Path clone;
