@@ -57,6 +57,35 @@ class ParsedNameTest {
                 .containsExactly("a", "a", "a", "a[x]", "a.b");
     }
 
+    @Test
+    void aKeyWithADotNeedsQuotesToBeOneSegment() {
+        assertThat(Stream.of("eu", "eu.west", "\"eu.west\"").map(ParsedName::segment)).containsExactly("eu", "\"eu.west\"",
+                "\"eu.west\"");
+        assertThat(ParsedName.formsOf("eu")).containsExactly("eu", "\"eu\"");
+        assertThat(ParsedName.formsOf("eu.west")).containsExactly("\"eu.west\"");
+    }
+
+    @Test
+    void segmentsAreWrittenAlikeWhereverTheyStand() {
+        Segment eu = ParsedName.of("rates.eu").segments().get(1);
+
+        assertThat(ParsedName.of("eu.us.europe.\"eu\".eu").segments()).extracting(eu::isWrittenLike).containsExactly(true,
+                false, false, false, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "'', a, true", "pricing., pricing.x, true", "pricing., pricing, false", "pricing, pricing, true",
+            "pricing, pricing.x, true", "pricing, pricing[0], true", "pricing, pricingx, false" })
+    void aPrefixEndsWhereASegmentDoes(String prefix, String name, boolean isBelow) {
+        assertThat(ParsedName.isBelow(prefix, name)).isEqualTo(isBelow);
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "fee, true", "%orders.fee, true", "%billing.fee, false" })
+    void anApplicationReadsNamesWithoutAProfileOrWithOneOfItsOwn(String name, boolean isRead) {
+        assertThat(ParsedName.of(name).isReadWith(List.of("prod", "orders"))).isEqualTo(isRead);
+    }
+
     /** SmallRye Config leaves an index in its segment, and knows no keys in brackets. */
     @Test
     void validNamesHaveTheSegmentsOfSmallRyeConfig() {

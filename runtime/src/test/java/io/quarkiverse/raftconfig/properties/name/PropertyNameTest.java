@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.properties.name;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.SplittableRandom;
 
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,27 @@ class PropertyNameTest {
     @Test
     void theProblemTellsWhereItIsAndNotWhatIsThere() {
         assertThat(PropertyName.problem("abc.\u001bdef")).isEqualTo(ReasonCode.NAME_SYNTAX.of(5));
+    }
+
+    @Test
+    void theNameOfAnApplicationIsAProfileOfAtMost63Characters() {
+        assertThat(PropertyName.isApplication("a".repeat(63))).isTrue();
+        assertThat(PropertyName.isApplication("a".repeat(64))).isFalse();
+        assertThat(PropertyName.isApplication("a.b")).isFalse();
+    }
+
+    @Test
+    void aNameIsLoggedAsPrintableAsciiOfLimitedLength() {
+        assertThat(PropertyName.printable("a b~\n\u001b[0mä")).isEqualTo("a b~??[0m?");
+        assertThat(PropertyName.printable("a".repeat(1_000))).hasSize(PropertyName.BYTES_MAX);
+    }
+
+    @Test
+    void aMessageListsTwentyNamesAndCountsTheOthers() {
+        String twenty = "a?, ".repeat(19) + "a?";
+
+        assertThat(PropertyName.shortened(Collections.nCopies(20, "a\n"), name -> name)).isEqualTo(twenty);
+        assertThat(PropertyName.shortened(Collections.nCopies(23, "a\n"), name -> name)).isEqualTo(twenty + " and 3 more");
     }
 
     @Test
