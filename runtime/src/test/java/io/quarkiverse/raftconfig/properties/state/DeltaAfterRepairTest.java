@@ -1,0 +1,64 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import static io.quarkiverse.raftconfig.properties.state.TestStore.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/** What a follower gets from a source that is behind it, or whose state was repaired. */
+class DeltaAfterRepairTest {
+    private final TestStore source = new TestStore();
+    private final DeltaEncoder encoder = new DeltaEncoder();
+
+    @Test
+    void aFollowerThatIsAheadGetsNothing() {
+        source.write(put("fee", "1"));
+        PublishedState earlier = source.published();
+        source.write(put("fee", "2"));
+        step(null);
+
+        assertThat(encoder.begin(earlier)).isFalse();
+    }
+
+    @Test
+    void aFollowerWithTheRightStateContinuesAfterARepair() {
+        source.write(put("fee", "1"));
+        PublishedState before = step(null);
+
+        repairWith(put("fee", "1"), put("banner", "Sale"));
+
+        assertThat(step(before).history().after(before.revision())).extracting(Revision::revision).containsExactly(2L);
+    }
+
+    @Test
+    void aFollowerWithTheWrongStateLosesWhatWasWrong() {
+        source.write(put("wrong", "1"));
+        PublishedState before = step(null);
+
+        repairWith(put("fee", "1"), put("banner", "Sale"));
+
+        assertThat(step(before).properties()).isEqualTo(source.published().properties());
+    }
+
+    /** Each change is one revision of the right state. */
+    private void repairWith(Change... changes) {
+        TestStore right = new TestStore();
+        for (Change change : changes) {
+            right.write(change);
+        }
+        source.replaceWith(right);
+    }
+
+    private PublishedState step(@Nullable PublishedState follower) {
+        assertThat(encoder.begin(source.published())).isTrue();
+        DeltaDecoder decoder = new DeltaDecoder();
+        while (encoder.isInStep()) {
+            decoder.add(encoder.next(1_000));
+        }
+        return decoder.apply(follower);
+    }
+}

@@ -1,0 +1,111 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.state.Proposal.Options;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/** A state machine that applies and publishes each write at once. Its log's time stands still at 0. */
+final class TestStore {
+    private final ConfigState state = new ConfigState();
+    private Transaction.Stamp stamp = Transaction.Stamp.NONE.showing(1_000);
+
+    static Change put(String name, String value) {
+        return new Change(name, value, Expectation.none());
+    }
+
+    static Change remove(String name) {
+        return new Change(name, null, Expectation.none());
+    }
+
+    /** Has the form of an encrypted value, but {@link #decrypt} needs no cipher to read it. */
+    static String encrypted(int keyId, String value) {
+        return new EncryptedValue(keyId, value).toString();
+    }
+
+    /** As a node that only has the key 1. */
+    static @Nullable String decrypt(Property property) {
+        EncryptedValue value = requireNonNull(EncryptedValue.parse(property.value()));
+        return value.keyId() == 1 ? value.encoded() : null;
+    }
+
+    /** Each as {@code name=value}. */
+    static List<String> values(Map<String, Property> properties) {
+        return properties.values().stream().map(it -> it.name() + "=" + it.value()).toList();
+    }
+
+    static Instant second(long second) {
+        return Instant.ofEpochSecond(second);
+    }
+
+    PublishedState published() {
+        return state.published();
+    }
+
+    ClientVisibleState visible() {
+        return published().visible();
+    }
+
+    /** Sets the leader's wall clock, which starts at second 1. */
+    Clocks advanceTo(long second) {
+        stamp = stamp.showing(second * 1_000);
+        return new Clocks(second(second), 0);
+    }
+
+    /** Takes effect with the next write. */
+    void keepRevisions(int revisions) {
+        stamp = stamp.keeping(new HistoryLimits(revisions, Long.MAX_VALUE, Long.MAX_VALUE));
+    }
+
+    /** Repairs this state with that of {@code right}. */
+    void replaceWith(TestStore right) {
+        state.replaceWith(right.state);
+    }
+
+    long write(Change... changes) {
+        return apply(byAnn(changes));
+    }
+
+    long planBegin(long second, Change... changes) {
+        return plan(PlannedTime.at(second(second)), null, changes);
+    }
+
+    long planEnd(long second, Change... changes) {
+        return plan(null, PlannedTime.at(second(second)), changes);
+    }
+
+    long plan(@Nullable PlannedTime at, @Nullable PlannedTime until, Change... changes) {
+        return apply(Plans.planned(byAnn(changes), at, until, published(), false));
+    }
+
+    Proposal propose(Change... changes) {
+        long revision = apply(Proposal.proposing(byAnn(changes), Options.NONE));
+        return requireNonNull(visible().proposal(revision));
+    }
+
+    /** What a leader has to do at {@code second}, to which this advances the clock. */
+    NextPlanStep dueAt(long second) {
+        return requireNonNull(NextPlanStep.in(published(), advanceTo(second), Set.of()));
+    }
+
+    /** Returns the revision afterwards. */
+    long apply(StampedCommand command) {
+        state.apply(published().lastApplied() + 1, CommandCodec.encode(command.stamped(stamp)));
+        state.publish();
+        return published().revision();
+    }
+
+    static Transaction byAnn(Change... changes) {
+        return new Transaction("ann", "why", null, List.of(changes));
+    }
+}
