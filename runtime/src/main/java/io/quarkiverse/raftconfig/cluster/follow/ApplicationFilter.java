@@ -1,6 +1,8 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -38,12 +40,15 @@ import io.quarkiverse.raftconfig.raft.Bytes;
  */
 final class ApplicationFilter {
 
+    /** A trial whose coordinator was lost sends no last frame, and is forgotten after so many later ones. */
+    private static final int TRIALS_MAX = 1_000;
+
     final StoredToken token;
     final ScopeProjection projection;
     private final TokenScope scope;
     private final SortedSet<Integer> keyIds;
-    /** The last trial that has a property of the scope; null for none. */
-    private @Nullable Long trial;
+    /** The running trials that have a property of the scope, the oldest first. */
+    private final Set<Long> trials = new LinkedHashSet<>();
 
     /** What becomes of a frame of the holder. */
     sealed interface Result {
@@ -76,11 +81,13 @@ final class ApplicationFilter {
     FeedFrame.@Nullable Try down(FeedFrame.Try request) {
         FeedFrame.About about = request.about();
         List<String> names = about == null ? List.of() : about.names().stream().filter(scope::covers).toList();
-        if (names.isEmpty() && (trial == null || trial != request.trial())) {
+        if (names.isEmpty() && !trials.contains(request.trial())) {
             return null;
-        } else if (request.step() != FeedFrame.Step.OVER) {
-            // A trial that could not begin ends while another one runs.
-            trial = request.trial();
+        } else if (request.step() == FeedFrame.Step.OVER) {
+            trials.remove(request.trial());
+        } else {
+            trials.add(request.trial());
+            trials.removeIf(oldest -> trials.size() > TRIALS_MAX);
         }
         return new FeedFrame.Try(request.trial(), request.step(), request.revision(),
                 request.leftOut().stream().filter(scope.application()::equals).toList(),
@@ -123,7 +130,7 @@ final class ApplicationFilter {
         } else if (frame instanceof FeedFrame.Starts starts) {
             return passedIf(starts.own() != null && isOwn(starts.own().build()) && starts.others().isEmpty(), starts);
         } else if (frame instanceof FeedFrame.Tried tried) {
-            return trial == null || trial != tried.trial() ? new Ignored() : passedIf(isOfOneInstance(tried.tally()), tried);
+            return trials.contains(tried.trial()) ? passedIf(isOfOneInstance(tried.tally()), tried) : new Ignored();
         } else if (frame instanceof FeedFrame.Answer answer) {
             return passedIf(isOwn(answer.response()), answer);
         } else if (frame instanceof FeedFrame.Ask ask) {

@@ -15,11 +15,13 @@ import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
-import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
-import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Vote;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 
-/** The state machine with which a node takes part in trials, one at a time. Not thread-safe. */
+/**
+ * The state machine with which a node takes part in trials. It passes on any number of them, but its application is in one at a
+ * time. So trials of different applications run side by side, and two that have an instance in common exclude each other. Not
+ * thread-safe.
+ */
 public final class TrialParticipant {
     /** More trials than can still have frames in flight. */
     private static final int ENDED_MAX = 100;
@@ -27,7 +29,7 @@ public final class TrialParticipant {
     private final LocalInstance self;
     private final Predicate<List<String>> declares;
     private final TimeLimits limits;
-    private @Nullable TrialSubtree present;
+    private final SortedMap<Long, TrialSubtree> running = new TreeMap<>();
     /** A late frame must not begin them again. */
     private final Deque<Long> ended = new ArrayDeque<>();
 
@@ -63,30 +65,25 @@ public final class TrialParticipant {
      */
     public Reaction onTry(long now, FeedFrame.Try request, List<Long> below) {
         timePassed(now);
-        TrialSubtree subtree = present;
         if (request.step() == Step.OVER) {
-            if (subtree != null && subtree.trial() == request.trial()) {
-                present = null;
-            }
+            running.remove(request.trial());
             end(request.trial());
             SortedMap<Long, FeedFrame.Try> all = new TreeMap<>();
             below.forEach(link -> all.put(link, request));
             return new Reaction(new FeedFrame.Tried(request.trial(), Step.OVER, TrialTally.NOBODY), all);
         } else if (ended.contains(request.trial())) {
             return only(request, TrialTally.SKIPPED);
-        } else if (subtree != null && subtree.trial() != request.trial()) {
-            return only(request, busy());
-        } else if (subtree == null) {
-            subtree = new TrialSubtree(now, self, request, declares, limits);
-            present = subtree;
         }
+        boolean isBusy = own() != null;
+        TrialSubtree subtree = running.computeIfAbsent(request.trial(),
+                trial -> new TrialSubtree(now, self, request, isBusy, declares, limits));
         SortedMap<Long, FeedFrame.Try> send = subtree.received(now, request, below);
         return new Reaction(subtree.answer(now), send);
     }
 
-    private TrialTally busy() {
-        return TrialTally.of(self.build(),
-                new InstanceResult(self.node(), self.build().application(), Vote.OBJECTED, "tries other values at present"));
+    /** The trial that the application of this node is in; null for none. */
+    private @Nullable TrialSubtree own() {
+        return running.values().stream().filter(TrialSubtree::hasApplication).findFirst().orElse(null);
     }
 
     private static Reaction only(FeedFrame.Try request, TrialTally tally) {
@@ -104,59 +101,56 @@ public final class TrialParticipant {
 
     /** Handles the answer of a node below. */
     public void answered(long now, long link, FeedFrame.Tried tried) {
-        TrialSubtree subtree = present;
-        if (subtree != null && subtree.trial() == tried.trial()) {
+        TrialSubtree subtree = running.get(tried.trial());
+        if (subtree != null) {
             subtree.answered(now, link, tried);
         }
     }
 
     /** The application of this node has checked its health. */
     public void onSample(long now, HealthSample sample) {
-        if (present != null) {
-            present.sampled(now, sample);
-        }
+        running.values().forEach(subtree -> subtree.sampled(now, sample));
     }
 
     /** To be called twice a second during a trial: ends it if the parent node is silent. */
     public void timePassed(long now) {
-        TrialSubtree subtree = present;
-        if (subtree != null && subtree.isOver(now)) {
-            present = null;
-            end(subtree.trial());
-        }
+        running.values().stream().filter(subtree -> subtree.isOver(now)).map(TrialSubtree::trial).toList().forEach(trial -> {
+            running.remove(trial);
+            end(trial);
+        });
     }
 
     /** Whether there is a trial, so that the application has to check its health. */
     public boolean isInTrial() {
-        return present != null;
+        return !running.isEmpty();
     }
 
-    /** What the application of this node does in the trial. */
+    /** What the application of this node does in its trial. */
     public Phase phase() {
-        return present == null ? Phase.BEFORE : present.phase();
+        TrialSubtree own = own();
+        return own == null ? Phase.BEFORE : own.phase();
     }
 
     /** Has the changes that the application of this node has to use now; null for none. */
     public FeedFrame.@Nullable Try tries() {
-        return present == null ? null : present.tries();
+        TrialSubtree own = own();
+        return own == null ? null : own.tries();
     }
 
-    /** The number of the present trial; null if there is none. */
-    public @Nullable Long trial() {
-        return present == null ? null : present.trial();
+    /** @param about null if a node of an earlier version coordinates the trial */
+    public record RunningTrial(FeedFrame.@Nullable About about, Phase phase) {
     }
 
-    /** What the present trial is about; null if there is none, or if a node of an earlier version coordinates it. */
-    public FeedFrame.@Nullable About about() {
-        return present == null ? null : present.about();
+    /** By their numbers. */
+    public SortedMap<Long, RunningTrial> trials() {
+        SortedMap<Long, RunningTrial> trials = new TreeMap<>();
+        running.forEach((trial, subtree) -> trials.put(trial, new RunningTrial(subtree.about(), subtree.phase())));
+        return trials;
     }
 
     /** What is known now of a trial. */
     public TrialTally tally(long now, long trial) {
-        TrialSubtree subtree = present;
-        if (subtree == null) {
-            return TrialTally.NOBODY;
-        }
-        return subtree.trial() == trial ? subtree.answer(now).tally() : busy();
+        TrialSubtree subtree = running.get(trial);
+        return subtree == null ? TrialTally.NOBODY : subtree.answer(now).tally();
     }
 }

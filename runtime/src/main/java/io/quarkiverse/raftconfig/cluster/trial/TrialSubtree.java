@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.cluster.trial;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,6 +28,12 @@ final class TrialSubtree {
     private final TimeLimits limits;
     private final TrialTarget own;
     private final boolean isLeftOut;
+
+    /** Whether the application of this node may read the values. */
+    private final boolean isConcerned;
+
+    /** Whether it is concerned, but was in another trial when this one came. Then this one fails. */
+    private final boolean isRejected;
     private final SortedMap<Long, DownstreamNode> below = new TreeMap<>();
     /** A process that has started later does not try the values: they may be what has ended it before. */
     private final boolean wasCalled;
@@ -37,13 +44,19 @@ final class TrialSubtree {
     /** Builds of which no instance was left when one was to be chosen. */
     private List<ApplicationBuild> missing = List.of();
 
-    /** @param declares whether the application on this node declares one of these properties */
-    TrialSubtree(long now, LocalInstance self, FeedFrame.Try first, Predicate<List<String>> declares, TimeLimits limits) {
+    /**
+     * @param isBusy whether the application on this node is in another trial
+     * @param declares whether it declares one of these properties
+     */
+    TrialSubtree(long now, LocalInstance self, FeedFrame.Try first, boolean isBusy, Predicate<List<String>> declares,
+            TimeLimits limits) {
         this.self = self;
         this.limits = limits;
         this.about = first.about();
         this.own = new TrialTarget(self, about == null ? null : declares.test(about.names()), limits);
         this.isLeftOut = first.leftOut().contains(self.build().application());
+        this.isConcerned = !isLeftOut && (about == null || self.build().mayReadOneOf(about.names()));
+        this.isRejected = isConcerned && isBusy;
         this.wasCalled = first.step() == Step.CALL;
         this.last = first;
         this.withChanges = first;
@@ -52,6 +65,11 @@ final class TrialSubtree {
 
     long trial() {
         return last.trial();
+    }
+
+    /** Whether the application of this node is in this trial, and so in no other. */
+    boolean hasApplication() {
+        return isConcerned && !isRejected;
     }
 
     boolean isOver(long now) {
@@ -64,6 +82,10 @@ final class TrialSubtree {
      */
     SortedMap<Long, FeedFrame.Try> received(long now, FeedFrame.Try request, List<Long> links) {
         receivedAtMillis = now;
+        if (isRejected) {
+            last = request;
+            return Collections.emptySortedMap();
+        }
         withChanges = request.changes() == null ? withChanges : request;
         about = request.about() == null ? about : request.about();
         links.forEach(link -> below.computeIfAbsent(link, it -> new DownstreamNode(now, limits)));
@@ -142,6 +164,11 @@ final class TrialSubtree {
 
     FeedFrame.Tried answer(long now) {
         Step step = last.step();
+        if (isRejected) {
+            return new FeedFrame.Tried(trial(), step, TrialTally.of(self.build(),
+                    new InstanceResult(self.node(), self.build().application(), Vote.OBJECTED,
+                            "tries other values at present")));
+        }
         List<TrialTally> parts = new ArrayList<>();
         parts.add(isLeftOut ? TrialTally.NOBODY : own(now, step));
         for (DownstreamNode node : below.values()) {

@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+
 /**
  * A version of an application, as far as it reads properties: all its instances can use the same values.
  *
@@ -67,6 +69,11 @@ public record ApplicationBuild(String application, String schema,
     /** @param profile of a stored name; null for none */
     public boolean mayRead(@Nullable String profile) {
         return profile == null || profiles.isEmpty() || profiles.contains(profile);
+    }
+
+    /** @param names as they are stored */
+    public boolean mayReadOneOf(List<String> names) {
+        return names.stream().anyMatch(name -> mayRead(ParsedName.of(name).profile()));
     }
 
     /** Whether it has {@code profile}. If its profiles are unknown, its name counts as one. */

@@ -20,7 +20,6 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator;
 import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
 import io.quarkiverse.raftconfig.cluster.trial.TrialParticipant;
-import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
@@ -85,9 +84,7 @@ public final class CoordinatedTrial {
     }
 
     private static Stream<ApplicationBuild> readers(Values values, Collection<ApplicationBuild> builds) {
-        return builds.stream()
-                .filter(build -> values.about().names().stream()
-                        .anyMatch(name -> build.mayRead(ParsedName.of(name).profile())));
+        return builds.stream().filter(build -> build.mayReadOneOf(values.about().names()));
     }
 
     /** Whether the values can be written. Then {@link #end} must be called after the write. Never fails. */

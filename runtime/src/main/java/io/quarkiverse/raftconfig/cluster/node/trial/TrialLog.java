@@ -1,16 +1,18 @@
 package io.quarkiverse.raftconfig.cluster.node.trial;
 
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
+import io.quarkiverse.raftconfig.cluster.trial.TrialParticipant.RunningTrial;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
@@ -27,10 +29,9 @@ final class TrialLog {
     private static final int NAMES_MAX = 10;
 
     private final String node;
-    /** The trial that was logged last; null after its end. */
-    private @Nullable Long trial;
-    private FeedFrame.@Nullable About about;
-    private boolean isTrying;
+    /** The running trials that were logged, by their numbers. */
+    private final Map<Long, FeedFrame.About> logged = new LinkedHashMap<>();
+    private final Set<Long> tried = new HashSet<>();
     private final Map<Long, CoordinatedTrial.Failure> failures = new LinkedHashMap<>();
     /** By revision, the first names of its trial. */
     private final Map<Long, List<String>> triedNames = new LinkedHashMap<>();
@@ -39,39 +40,36 @@ final class TrialLog {
         this.node = node;
     }
 
-    /**
-     * To be called with each frame of a trial, and at least once a second while there is one.
-     *
-     * @param present the trial in which this node is; null for none
-     */
-    void update(@Nullable Long present, FeedFrame.@Nullable About reported, Phase phase) {
-        if (about != null && !Objects.equals(trial, present)) {
-            RaftConfigLog.LOG.trialLost(node, names(about), about.through(), who(about));
-            forget();
-        }
-        if (present == null || reported == null || phase == Phase.BEFORE) {
-            return;
-        }
-        if (about == null && reported.through().equals(node)) {
-            RaftConfigLog.LOG.trialBegins(who(reported), names(reported), seconds(reported));
-            begins(present, reported);
-        }
-        if (phase == Phase.TRYING && !isTrying) {
-            RaftConfigLog.LOG.triesValues(node, names(reported), who(reported), reported.through(), seconds(reported));
-            begins(present, reported);
-            isTrying = true;
-        }
+    /** To be called with each frame of a trial, and at least once a second while there is one. */
+    void update(Map<Long, RunningTrial> running) {
+        logged.forEach((trial, about) -> {
+            if (!running.containsKey(trial)) {
+                RaftConfigLog.LOG.trialLost(node, names(about), about.through(), who(about));
+            }
+        });
+        logged.keySet().retainAll(running.keySet());
+        tried.retainAll(running.keySet());
+        running.forEach((trial, now) -> update(trial, now.about(), now.phase()));
     }
 
-    private void begins(Long present, FeedFrame.About about) {
-        trial = present;
-        this.about = about;
+    private void update(long trial, FeedFrame.@Nullable About about, Phase phase) {
+        if (about == null || phase == Phase.BEFORE) {
+            return;
+        }
+        if (about.through().equals(node) && logged.putIfAbsent(trial, about) == null) {
+            RaftConfigLog.LOG.trialBegins(who(about), names(about), seconds(about));
+        }
+        if (phase == Phase.TRYING && tried.add(trial)) {
+            RaftConfigLog.LOG.triesValues(node, names(about), who(about), about.through(), seconds(about));
+            logged.put(trial, about);
+        }
     }
 
     /** @param over the last frame of a trial */
     void ended(FeedFrame.Try over) {
-        boolean isLogged = trial != null && trial == over.trial();
-        FeedFrame.About details = over.about() == null && isLogged ? about : over.about();
+        FeedFrame.About begun = logged.remove(over.trial());
+        boolean isLogged = begun != null;
+        FeedFrame.About details = over.about() == null ? begun : over.about();
         if (details == null) {
             return;
         } else if (over.revision() > 0) {
@@ -79,7 +77,6 @@ final class TrialLog {
             triedNames.keySet().removeIf(it -> triedNames.size() > REVISIONS_MAX);
             if (isLogged) {
                 RaftConfigLog.LOG.trialSucceeded(names(details), who(details), over.revision());
-                forget();
             }
             return;
         }
@@ -91,15 +88,6 @@ final class TrialLog {
         if (isLogged || details.through().equals(node)) {
             RaftConfigLog.LOG.trialFailed(names(details), who(details), why);
         }
-        if (isLogged) {
-            forget();
-        }
-    }
-
-    private void forget() {
-        trial = null;
-        about = null;
-        isTrying = false;
     }
 
     CoordinatedTrial.@Nullable Failure failureOf(long proposal) {

@@ -58,7 +58,9 @@ public final class TrialParticipantHost {
             }
             long now = loop.nowMillis();
             reaction = present.onTry(now, request, below.links());
-            keptUntilMillis = request.step() == Step.OVER && request.revision() > 0 ? now + WRITTEN_MILLIS : 0;
+            if (tries != null && tries.trial() == request.trial()) {
+                keptUntilMillis = request.step() == Step.OVER && request.revision() > 0 ? now + WRITTEN_MILLIS : 0;
+            }
             if (request.step() == Step.OVER) {
                 trialLog.ended(request);
             }
@@ -107,7 +109,7 @@ public final class TrialParticipantHost {
     }
 
     private void carryOut(TrialParticipant present, long now) {
-        trialLog.update(present.trial(), present.about(), present.phase());
+        trialLog.update(present.trials());
         FeedFrame.Try next = present.tries();
         boolean isSame = next == null ? tries == null : tries != null && tries.trial() == next.trial();
         if (!isSame && (next != null || now >= keptUntilMillis)) {
