@@ -130,6 +130,24 @@ tests:
               summary: The log of long is 95% full
               description: When it is full, writes are rejected. A snapshot shortens it. If none is taken, look for errors of the disk in the log.
 
+  - name: an application that has nearly used up its room
+    interval: 1m
+    input_series:
+      - series: raft_config_application_size_bytes{job="store", application="orders"}
+        values: "950x10"
+      - series: raft_config_application_size_bytes{job="store", application="billing"}
+        values: "100x10"
+      - series: raft_config_application_limit_bytes{job="store"}
+        values: "1000x10"
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: RaftConfigApplicationNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning, job: store, application: orders}
+            exp_annotations:
+              summary: orders uses 95% of its room in store
+              description: When it is full, its writes are rejected. Delete properties, or raise quarkus.raft-config.limits.application-size on all nodes.
+
   - name: a node whose disk has failed, and one whose values differ
     interval: 1m
     input_series:

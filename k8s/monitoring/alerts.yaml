@@ -47,6 +47,16 @@ groups:
         annotations:
           summary: "The store of {{ $labels.job }} is {{ $value | humanizePercentage }} full"
           description: When it is full, writes are rejected. Delete properties, or raise quarkus.raft-config.limits.* on all nodes.
+      - alert: RaftConfigApplicationNearlyFull
+        expr: |
+          max by (namespace, job, application) (raft_config_application_size_bytes)
+          / on (namespace, job) group_left min by (namespace, job) (raft_config_application_limit_bytes) > 0.9
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.application }} uses {{ $value | humanizePercentage }} of its room in {{ $labels.job }}"
+          description: When it is full, its writes are rejected. Delete properties, or raise quarkus.raft-config.limits.application-size on all nodes.
       - alert: RaftConfigLogNearlyFull
         expr: max by (namespace, job) (raft_config_log_size_bytes / raft_config_log_limit_bytes) > 0.9
         for: 5m

@@ -52,7 +52,7 @@ final class StatusCommand implements Callable<Integer> {
         Json all = context.store().send(Request.get("applications").withoutTimeout()).json();
         Json selected = all.with("applications", selected(all.list("applications"), "name"));
         // A store of an earlier version lacks these fields.
-        for (String field : List.of("failedStarts", "invalidTokens")) {
+        for (String field : List.of("failedStarts", "invalidTokens", "sizes")) {
             selected = all.has(field) ? selected.with(field, selected(all.list(field), "application")) : selected;
         }
         return context.application == null || !all.has("notRunning") ? selected

@@ -47,6 +47,12 @@ public final class FeatureLevel {
     /** From this level on, the state remembers which names are secret, until a write has {@code secret=false}. */
     public static final int SECRET_MARKS = 8;
 
+    /**
+     * From this level on, each application has its share of the history and of the idempotency keys, and the condition of a
+     * write may cover only the names below a prefix.
+     */
+    public static final int SHARES = SECRET_MARKS;
+
     private FeatureLevel() {
     }
 }

@@ -12,7 +12,8 @@ final class JavaHints {
         return switch (reason.knownCode()) {
             case NAME_RESERVED -> "To plan its change, use WriteOptions.withAt or withUntil";
             case TRIAL_UNJUDGED -> "To write the values anyway, use WriteOptions.acceptingUnjudged";
-            case UNKNOWN_NAME, UNCONFIRMED_SETTING, UNCHECKED, SECRET_WITHHELD, SECRET_UNCOVERED, SECRET_UNREADABLE ->
+            case UNKNOWN_NAME, UNCONFIRMED_SETTING, UNCHECKED, SECRET_WITHHELD, SECRET_UNCOVERED, SECRET_UNREADABLE,
+                    SECRET_READER_SILENT ->
                 "The Java API can't skip this check, but the HTTP API of a member can";
             default -> null;
         };

@@ -96,6 +96,15 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
         gauge("properties.limit", "The most properties that the store takes", limits::properties);
         builder("state.size", "The size of all properties").unit(BYTES).buildGauge(() -> node.node().state().sizeBytes());
         builder("state.limit", "The most that all properties may take").unit(BYTES).buildGauge(limits::bytes);
+        if (limits.applicationBytes() != StoreLimits.UNLIMITED) {
+            builder("application.limit", "The most that the properties of one application may take").unit(BYTES)
+                    .buildGauge(limits::applicationBytes);
+        }
+        if (!node.node().isFollower()) {
+            ApplicationSizeMetrics applications = new ApplicationSizeMetrics(node.node(), factory);
+            node.node().addListener(applications);
+            applications.update();
+        }
         builder("log.size", "The size of the log").unit(BYTES).buildGauge(ofMember(MemberStatus::logBytes));
         builder("log.limit", "The size of the log at which writes are rejected").unit(BYTES).buildGauge(() -> logBytesMax);
         gauge("watches", "The open watches", node::openWatches);

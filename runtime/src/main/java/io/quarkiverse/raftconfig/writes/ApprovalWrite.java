@@ -23,6 +23,7 @@ import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
@@ -101,7 +102,8 @@ public final class ApprovalWrite extends WriteKind {
         if (proposal == null) {
             return null;
         }
-        Map<String, Outcome.Result> made = OutcomeDecoder.resultsInHistory(revision, state);
+        Map<String, Outcome.Result> made = OutcomeDecoder.resultsInHistory(revision,
+                state.narrowedTo(PropertyOwners.ofAll(proposal.names())));
         // The removal of an absent property is not in the history.
         return CompletedWrite.repeated(revision,
                 proposal.changes().stream().map(Change::name).filter(it -> !InternalNames.contain(it))

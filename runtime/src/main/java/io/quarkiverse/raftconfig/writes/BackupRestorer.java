@@ -62,7 +62,9 @@ record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
 
     /** So that every member can read {@code state} in a snapshot. */
     private static int levelNeededFor(PublishedState state) {
-        if (state.secretMarks().storedCount() > 0) {
+        if (state.history().isUneven()) {
+            return FeatureLevel.SHARES;
+        } else if (state.secretMarks().storedCount() > 0) {
             return FeatureLevel.SECRET_MARKS;
         } else if (StoredToken.wereIn(state)) {
             return FeatureLevel.APPLICATION_TOKENS;

@@ -61,7 +61,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
             Command command = CommandCodec.decode(bytes);
             StampedCommand inner = command instanceof SessionCommand sessionCommand ? sessionCommand.write()
                     : command instanceof StampedCommand stamped && stamped.idempotencyKey() != null ? stamped : null;
-            if (inner == null) {
+            if (inner == null || !inner.expectedPrefix().isEmpty()) {
                 throw refused("followers can only send single writes that can be repeated");
             }
             StampedCommand named = named(follower, inner);
@@ -131,7 +131,8 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
                     .with(Write.Option.AFTER_READ);
             PublishedState now = state.get();
             if (rollback.toRevision() <= now.revision()) {
-                now.diff(now.revision(), rollback.toRevision(), rollback.prefix()).forEach(it -> require(it.name()));
+                now.narrowedTo(rollback.prefix()).diff(now.revision(), rollback.toRevision(), rollback.prefix())
+                        .forEach(it -> require(it.name()));
                 if (kind.needsTransaction(now)) {
                     throw refused("the rollback concerns proposals or planned secrets. Send it to a member");
                 } else if (kind.bringsBackClearText(write, writer.get().localContext())) {

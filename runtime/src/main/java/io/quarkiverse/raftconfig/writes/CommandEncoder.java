@@ -18,6 +18,16 @@ import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /** Makes the command of a write that has passed its rules: with the internal names of plans and proposals, in clear text. */
 record CommandEncoder(Node node, SecretEncryption encryption) {
+    /** The same write, but its expected revision covers the whole store unless a prefix is possible, and has all its names. */
+    Write withPossibleCondition(Write write) {
+        Transaction asked = write.transaction();
+        String prefix = asked.expectedPrefix();
+        return prefix.isEmpty() || (asked.expectedRevision() != Transaction.ANY_REVISION
+                && node.status().reads(FeatureLevel.SHARES) && write.concerned().allMatch(it -> it.name().startsWith(prefix)))
+                        ? write
+                        : write.with(asked.below(""));
+    }
+
     /** The command that makes the changes of {@code write}, or plans them. */
     StampedCommand encode(Write write, WriteContext context) {
         return write.kind().encode(write, context, this);

@@ -23,6 +23,7 @@ import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.NextPlanStep;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 
@@ -31,6 +32,9 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
  * <p>
  * It needs no certainty that this node still leads: what it writes only succeeds if the plan is still there, and nobody has
  * changed the property.
+ * <p>
+ * It makes one plan of each application at a time. A plan waits for the checks of its application, and the plans of other
+ * applications must not wait with it.
  */
 public final class DuePlans {
     /** The wall clock may be set meanwhile. */
@@ -46,7 +50,9 @@ public final class DuePlans {
     private final IntSupplier stops;
     private final Timer timer;
     private @Nullable Instant nextCheck;
-    private boolean writing;
+
+    /** The {@link PropertyOwners} for which a write is in progress. */
+    private final Set<String> writing = new HashSet<>();
     private boolean wasEmpty;
     /** The stops of all nodes that this one has noticed, and the revision after the last one. */
     private int stopsKnown;
@@ -92,19 +98,24 @@ public final class DuePlans {
             // It may be a backup, whose nodes stopped long ago.
             revisionAfterStop = now.revision();
         }
-        Duration next = writing ? null : NextPlanStep.next(now, clocks.get(), waiting(now));
+        Duration next = revisionAfterStop > 0 && !writing.isEmpty() ? null : NextPlanStep.next(now, clocks.get(), waiting(now));
         if (next != null) {
             checkAfter(revisionAfterStop > 0 ? Duration.ZERO : next);
         }
     }
 
-    /** The stored plans that this node can't make, because it can't decrypt what they need. Logs each reason once. */
+    /**
+     * The stored plans that this node can't make now: it can't decrypt what they need, or is making another one of their
+     * application. Logs once why a value is unreadable.
+     */
     private Set<String> waiting(PublishedState now) {
         List<Property> unreadable = encryption.unreadableForPlans(now);
         Set<String> reasons = unreadable.stream().map(encryption::whyNotMade).collect(Collectors.toSet());
         reasons.stream().filter(it -> !logged.contains(it)).forEach(RaftConfigLog.LOG::planWaits);
         logged = reasons;
-        return NextPlanStep.plannedWith(unreadable, now);
+        Set<String> waiting = new HashSet<>(NextPlanStep.plannedWith(unreadable, now));
+        waiting.addAll(NextPlanStep.plannedBy(writing, now));
+        return waiting;
     }
 
     private void checkAfter(Duration delay) {
@@ -122,22 +133,22 @@ public final class DuePlans {
         NextPlanStep due;
         synchronized (this) {
             nextCheck = null;
-            if (writing || !leads.getAsBoolean()) {
+            if (!leads.getAsBoolean()) {
                 return;
             }
             due = due(state.get(), clocks.get());
-            writing = due != null;
-            if (due == null && !postponed.isEmpty()) {
+            if (due != null) {
+                writing.addAll(PropertyOwners.ofAll(due.names()));
+            } else if (!postponed.isEmpty()) {
                 postponed.clear();
                 checkAfter(RETRY_AFTER);
                 return;
             }
         }
-        if (due == null) {
-            changed();
-        } else {
+        if (due != null) {
             write(due);
         }
+        changed();
     }
 
     private @Nullable NextPlanStep due(PublishedState now, Clocks time) {
@@ -149,7 +160,7 @@ public final class DuePlans {
         NextPlanStep afterStop = revisionAfterStop == 0 ? null : decrypted.afterStop(time, revisionAfterStop);
         if (afterStop != null) {
             // Nothing is due before it. If it has just failed, it is repeated after a pause.
-            return postponed.isEmpty() ? afterStop : null;
+            return postponed.isEmpty() && writing.isEmpty() ? afterStop : null;
         }
         revisionAfterStop = 0;
         Set<String> without = new HashSet<>(postponed);
@@ -166,16 +177,16 @@ public final class DuePlans {
             if (due.droppedBecause() != null) {
                 RaftConfigLog.LOG.planDropped(String.join(", ", due.names()), due.droppedBecause());
             }
-            written();
+            written(due);
         }, failure -> {
             if (begins && isNotAllowed(failure)) {
                 // The message has the rule, but not the value.
                 write(due.dropped(String.valueOf(failure.getMessage())));
             } else if (failure instanceof RevisionMismatch
                     && due.transaction().expectedRevision() == Transaction.ANY_REVISION) {
-                written();
+                written(due);
             } else {
-                postpone(due.transaction());
+                postpone(due);
             }
         });
     }
@@ -186,13 +197,13 @@ public final class DuePlans {
                 || (failure instanceof LimitExceeded limit && limit.kind() == LimitExceeded.Kind.TOO_LARGE);
     }
 
-    private synchronized void postpone(Transaction due) {
-        due.changes().stream().map(Transaction.Change::name).filter(Plans::isPlan).forEach(postponed::add);
-        written();
+    private synchronized void postpone(NextPlanStep due) {
+        due.transaction().changes().stream().map(Transaction.Change::name).filter(Plans::isPlan).forEach(postponed::add);
+        written(due);
     }
 
-    private synchronized void written() {
-        writing = false;
+    private synchronized void written(NextPlanStep due) {
+        writing.removeAll(PropertyOwners.ofAll(due.names()));
         changed();
     }
 }

@@ -43,7 +43,7 @@ public final class ImportSourceMarks {
 
     public ImportSourceMarks(ImportSource source, ClientVisibleState state, NameRules names) {
         this.source = source;
-        this.state = state;
+        this.state = state.narrowedTo(source.prefix());
         this.names = names;
         this.now = state.permanentAt(state.revision());
         Stream<LastImport> inHistory = history().filter(it -> source.hasMarked(it.comment()))

@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -68,7 +69,8 @@ abstract sealed class ListedChangesWrite extends WriteKind
         if (made == null || state.planEvents(revision).isEmpty() || made.changes().isEmpty() != write.schedule().isLater()) {
             return null;
         }
-        Map<String, Outcome.Result> clear = OutcomeDecoder.resultsInHistory(revision, context.decrypted());
+        Map<String, Outcome.Result> clear = OutcomeDecoder.resultsInHistory(revision,
+                context.decrypted().narrowedTo(PropertyOwners.ofAll(write.changes().map(Change::name).toList())));
         Map<String, Outcome.Result> shown = write.schedule().isLater() ? clear
                 : OutcomeDecoder.resultsInHistory(revision, state);
         List<Outcome.Result> results = new ArrayList<>();

@@ -61,7 +61,8 @@ record RetryDetector(RetryingNodeClient nodeClient, long keysAgeMillis) {
     WriteContext beforeFirstAttempt(Write write, WriteContext context) {
         PublishedState.Earlier earlier = earlier(write, context);
         long before = earlier == null || earlier.hasFailed() ? -1 : earlier.revision() - 1;
-        return before >= 0 && context.visible().reaches(before) ? context.asOf(before) : context;
+        WriteContext own = before < 0 ? context : context.narrowedTo(write);
+        return before >= 0 && own.visible().reaches(before) ? own.asOf(before) : context;
     }
 
     private StampedCommand stamped(StampedCommand command, WriteContext context) {
@@ -74,11 +75,12 @@ record RetryDetector(RetryingNodeClient nodeClient, long keysAgeMillis) {
      * @throws RaftConfigException if the first write was rejected, or was another write
      */
     @Nullable
-    CompletedWrite firstResult(Write write, WriteContext context) {
-        PublishedState.Earlier earlier = earlier(write, context);
+    CompletedWrite firstResult(Write write, WriteContext whole) {
+        PublishedState.Earlier earlier = earlier(write, whole);
         if (earlier == null) {
             return null;
         }
+        WriteContext context = whole.narrowedTo(write);
         CompletedWrite first = byFingerprint(write, earlier.revision(), context);
         boolean dependsOnState = !write.kind().listsChanges() || !write.schedule().isNow();
         if (first == null && dependsOnState && earlier.hasFailed()) {
@@ -94,11 +96,15 @@ record RetryDetector(RetryingNodeClient nodeClient, long keysAgeMillis) {
 
     /**
      * For an import whose changes can't be computed again, because the history no longer has the revision that it expects. It
-     * is a retry if its key has made the next one.
+     * is a retry if its key has made the next one, or with a prefix any later one.
+     *
+     * @return that revision; 0 if it is no retry
      */
-    boolean hasMadeNextRevision(Write write, WriteContext context) {
+    long revisionMadeBy(Write write, WriteContext context) {
         PublishedState.Earlier earlier = earlier(write, context);
-        return earlier != null && earlier.revision() == write.transaction().expectedRevision() + 1;
+        long next = write.transaction().expectedRevision() + 1;
+        long made = earlier == null ? 0 : earlier.revision();
+        return made == next || (made > next && !write.transaction().expectedPrefix().isEmpty()) ? made : 0;
     }
 
     private @Nullable CompletedWrite byFingerprint(Write write, long revision, WriteContext context) {

@@ -32,7 +32,6 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
-import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -136,7 +135,7 @@ public final class RollbackWrite extends WriteKind {
 
     private Rollback command(Transaction asked) {
         return new Rollback(asked.by(), asked.comment(), asked.idempotencyKey(), toRevision, prefix)
-                .expecting(asked.expectedRevision());
+                .expecting(asked.expectedRevision()).below(asked.expectedPrefix());
     }
 
     @Override
@@ -152,7 +151,7 @@ public final class RollbackWrite extends WriteKind {
                 ? new Outcome.RolledBack(applied.revision(), write.concerned().findAny().isPresent(), applied.repeated())
                 : (Outcome.RolledBack) outcome;
         if (!write.is(Write.Option.DRY_RUN)) {
-            return resultOf(done, after);
+            return resultOf(done, after.narrowedTo(prefix));
         }
         Predicate<String> isSecret = before.stillSecretIn(write);
         List<PropertyChange> changes = storedChanges(before).stream()
@@ -173,6 +172,11 @@ public final class RollbackWrite extends WriteKind {
     String describe(Write write) {
         return "roll back " + (prefix.isEmpty() ? "all properties" : PropertyName.printable(prefix) + "*") + " to revision "
                 + toRevision;
+    }
+
+    @Override
+    PublishedState narrow(PublishedState state, Write write) {
+        return state.narrowedTo(prefix);
     }
 
     @Override
@@ -197,7 +201,7 @@ public final class RollbackWrite extends WriteKind {
     @Override
     @Nullable
     CompletedWrite findInHistory(Write write, long revision, WriteContext context) {
-        DecryptedState state = context.decrypted();
+        ClientVisibleState state = context.decrypted().narrowedTo(prefix);
         CompletedWrite made = resultOf(new Outcome.RolledBack(revision, true, true), context.visible());
         if (toRevision >= revision) {
             return null;

@@ -241,7 +241,8 @@ final class RuleChecks {
         if (write.kind() instanceof ImportWrite) {
             boolean isSentInVain = transaction.idempotencyKey() == null || transaction.changes().isEmpty();
             long expected = transaction.expectedRevision();
-            if (isSentInVain && expected != Transaction.ANY_REVISION && expected != context.stored().revision()) {
+            if (isSentInVain && expected != Transaction.ANY_REVISION
+                    && !context.stored().isAsAt(expected, transaction.expectedPrefix())) {
                 throw new RevisionMismatch(Outcome.WHOLE_STATE, context.stored().revision());
             }
         } else if (!write.schedule().isNow() || transaction.changes().stream().anyMatch(it -> isGuard(it, write))) {

@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,6 +32,7 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
@@ -64,15 +66,32 @@ record SecretReaders(Node node, WriteValidator validator) {
         for (String name : names) {
             Set<String> excluded = scopes.stream().filter(it -> it.excludesSecret(name)).map(TokenScope::application)
                     .collect(Collectors.toSet());
-            List<String> readers = buildConstraints().keySet().stream()
-                    .filter(build -> excluded.contains(build.application()) && reads(build, name, checkResults))
-                    .map(ApplicationBuild::application).distinct().toList();
+            List<ApplicationBuild> readers = buildConstraints().keySet().stream()
+                    .filter(build -> excluded.contains(build.application()) && reads(build, name, checkResults)).toList();
             if (!readers.isEmpty() && violations.size() < WriteValidator.IMPORT_VIOLATIONS_MAX) {
-                violations.add(ReasonCode.SECRET_WITHHELD.of(PropertyName.shortened(readers, it -> it))
-                        .at(PropertyName.printable(name)));
+                violations.add(violation(name, readers, checkResults, ReasonCode.SECRET_WITHHELD::of));
             }
         }
         return violations;
+    }
+
+    /** @param reason gets the names of those {@code readers} that are known to read {@code name} */
+    private static CodedViolation violation(String name, List<ApplicationBuild> readers, CombinedCheckResults checkResults,
+            Function<String, CodedReason> reason) {
+        List<ApplicationBuild> known = readers.stream().filter(build -> !isSilent(build, name, checkResults)).toList();
+        return (known.isEmpty() ? ReasonCode.SECRET_READER_SILENT.of(applicationsOf(readers))
+                : reason.apply(applicationsOf(known))).at(PropertyName.printable(name));
+    }
+
+    /** An application counts as a reader of its own names without an answer. */
+    private static boolean isSilent(ApplicationBuild build, String name, CombinedCheckResults checkResults) {
+        return checkResults.byBuild() != null && checkResults.byBuild().containsKey(build)
+                && !checkResults.propertyResults(name).containsKey(build)
+                && !build.application().equals(ParsedName.of(name).profile());
+    }
+
+    private static String applicationsOf(List<ApplicationBuild> builds) {
+        return PropertyName.shortened(builds.stream().map(ApplicationBuild::application).distinct().toList(), it -> it);
     }
 
     /** Null unless the removal of the own property {@code name} leaves its application with a shared secret that it lacks. */
@@ -115,13 +134,10 @@ record SecretReaders(Node node, WriteValidator validator) {
                 .map(Map.Entry::getKey).toList();
         List<CodedViolation> violations = new ArrayList<>();
         for (String name : names) {
-            List<String> readers = lacking.stream().filter(build -> reads(build, name, checkResults))
-                    .map(ApplicationBuild::application)
-                    .distinct().toList();
+            List<ApplicationBuild> readers = lacking.stream().filter(build -> reads(build, name, checkResults)).toList();
             if (!readers.isEmpty() && violations.size() < WriteValidator.IMPORT_VIOLATIONS_MAX) {
-                violations.add(ReasonCode.SECRET_UNREADABLE
-                        .of(EncryptedValue.hex(keyId), PropertyName.shortened(readers, it -> it))
-                        .at(PropertyName.printable(name)));
+                violations.add(violation(name, readers, checkResults,
+                        applications -> ReasonCode.SECRET_UNREADABLE.of(EncryptedValue.hex(keyId), applications)));
             }
         }
         return violations;

@@ -39,7 +39,13 @@ public record TokenRules(List<StoredToken> tokens, List<String> profilesOfOwners
         if (!profilesOfOwners.containsAll(profiles)) {
             rights.requireAdmin("a token with other profiles than " + String.join(", ", profilesOfOwners)
                     + " (quarkus.raft-config.rights.applications.profiles)");
-        } else if (tokens.stream().filter(it -> it.scope().application().equals(application)).count() >= TOKENS_OF_OWNER_MAX) {
+        }
+        requireRoomAmong(tokens, application);
+    }
+
+    /** @throws RejectedWrite if an owner may not create another token */
+    static void requireRoomAmong(List<StoredToken> tokens, String application) {
+        if (tokens.stream().filter(it -> it.scope().application().equals(application)).count() >= TOKENS_OF_OWNER_MAX) {
             throw RejectedWrite.conflict("The application " + application + " has " + TOKENS_OF_OWNER_MAX
                     + " tokens. Withdraw one that is not in use");
         }

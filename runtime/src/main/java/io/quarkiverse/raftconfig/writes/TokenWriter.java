@@ -15,6 +15,7 @@ import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
@@ -35,8 +36,12 @@ public record TokenWriter(RetryingNodeClient nodeClient) {
         }
     }
 
-    /** Fails with a {@link RejectedWrite} if this node or the cluster can't have such tokens. */
-    public CompletableFuture<Created> create(String application, List<String> profiles, boolean readsSharedSecrets, String by,
+    /**
+     * Fails with a {@link RejectedWrite} if this node or the cluster can't have such tokens.
+     *
+     * @param isByAdmin then the token reads shared secrets, and the number of tokens has no limit
+     */
+    public CompletableFuture<Created> create(String application, List<String> profiles, boolean isByAdmin, String by,
             @Nullable String comment,
             Duration timeout) {
         TokenAuthority authority = nodeClient.node().followers().tokens();
@@ -50,11 +55,13 @@ public record TokenWriter(RetryingNodeClient nodeClient) {
             if (!obstacle.isEmpty()) {
                 throw RejectedWrite.conflict("No token was created, because " + obstacle + ". Update all members first");
             }
-            TokenAuthority.Issued issued = authority.issue(application, profiles, readsSharedSecrets);
-            return propose(StoredToken.granting(issued.key(), issued.scope()), by, comment, deadline).thenApply(outcome -> {
-                Property stored = ((Outcome.Applied) outcome).results().get(0).property();
-                return new Created(issued.text(), StoredToken.of(Objects.requireNonNull(stored)));
-            });
+            TokenAuthority.Issued issued = authority.issue(application, profiles, isByAdmin);
+            Transaction grant = new Transaction(by, comment, null, List.of(StoredToken.granting(issued.key(), issued.scope())));
+            return (isByAdmin ? propose(grant, deadline) : proposeIfRoom(grant, issued.scope(), deadline))
+                    .thenApply(outcome -> {
+                        Property stored = ((Outcome.Applied) outcome).results().get(0).property();
+                        return new Created(issued.text(), StoredToken.of(Objects.requireNonNull(stored)));
+                    });
         }, nodeClient.thread().others());
     }
 
@@ -71,7 +78,7 @@ public record TokenWriter(RetryingNodeClient nodeClient) {
             StoredToken token = StoredToken.in(state).stream()
                     .filter(it -> it.id().equals(id) && it.scope().application().equals(application))
                     .findFirst().orElseThrow(notFound);
-            return propose(token.withdrawal(), by, null, deadline);
+            return propose(new Transaction(by, null, null, List.of(token.withdrawal())), deadline);
         }, nodeClient.thread().others()).thenApply(outcome -> {
             if (outcome instanceof Outcome.Applied applied) {
                 return applied.revision();
@@ -80,9 +87,19 @@ public record TokenWriter(RetryingNodeClient nodeClient) {
         });
     }
 
-    private CompletableFuture<Outcome> propose(Transaction.Change change, String by, @Nullable String comment,
-            Deadline deadline) {
-        return nodeClient.proposingOnce(new Transaction(by, comment, null, List.of(change)), deadline, checkResults -> {
+    /** The command expects the tokens that were counted, so parallel requests can't exceed the limit together. */
+    private CompletableFuture<Outcome> proposeIfRoom(Transaction grant, TokenScope scope, Deadline deadline) {
+        String prefix = nodeClient.node().status().reads(FeatureLevel.SHARES) ? scope.prefix() : "";
+        return nodeClient.reading(ReadOptions.LINEARIZABLE, deadline).thenComposeAsync(state -> {
+            TokenRules.requireRoomAmong(StoredToken.in(state), scope.application());
+            return propose(grant.expecting(state.revision()).below(prefix), deadline);
+        }, nodeClient.thread().others()).thenCompose(outcome -> outcome instanceof Outcome.Mismatch
+                ? proposeIfRoom(grant, scope, deadline)
+                : CompletableFuture.completedFuture(outcome));
+    }
+
+    private CompletableFuture<Outcome> propose(Transaction transaction, Deadline deadline) {
+        return nodeClient.proposingOnce(transaction, deadline, checkResults -> {
         });
     }
 }

@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
@@ -74,8 +76,13 @@ final class UndoWrite extends ListedChangesWrite {
         List<Change> changes = write.transaction().changes();
         long before = Objects.requireNonNull(lastRevisionOf(changes.get(0).name(), state)).revision() - 1;
         Set<String> undone = changes.stream().map(Change::name).collect(Collectors.toSet());
-        return state.reaches(before)
-                && state.diff(before, state.revision(), "").stream().map(PropertyChange::name).allMatch(undone::contains);
+        // An application does not read what others have changed meanwhile, unless that is shared.
+        Set<String> owners = PropertyOwners.ofAll(undone);
+        boolean concernsAll = owners.contains(PropertyOwners.SHARED);
+        Set<String> read = PropertyOwners.readWith(owners.stream());
+        ClientVisibleState own = concernsAll ? state : state.narrowedTo(read);
+        return own.reaches(before) && own.diff(before, state.revision(), "").stream().map(PropertyChange::name)
+                .filter(name -> concernsAll || read.contains(PropertyOwners.of(name))).allMatch(undone::contains);
     }
 
     private static boolean mayBeUndo(Write write) {
@@ -107,7 +114,8 @@ final class UndoWrite extends ListedChangesWrite {
         return before.equals(back);
     }
 
-    private static @Nullable Revision lastRevisionOf(String name, DecryptedState state) {
+    private static @Nullable Revision lastRevisionOf(String name, DecryptedState whole) {
+        ClientVisibleState state = whole.narrowedTo(name);
         Property present = state.find(name);
         long revision = present != null ? present.revision()
                 : state.historyOf(name).stream().findFirst().map(Revision::revision).orElse(0L);

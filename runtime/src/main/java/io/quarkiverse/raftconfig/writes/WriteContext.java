@@ -116,6 +116,11 @@ record WriteContext(PublishedState stored, SecretEncryption encryption, Clocks n
                 .filter(stillSecretIn(write).and(staysEncrypted.negate())).collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** With a history that goes back as far as it does for the names of {@code write}. */
+    WriteContext narrowedTo(Write write) {
+        return new WriteContext(write.kind().narrow(stored, write), encryption, now, builds);
+    }
+
     WriteContext asOf(long revision) {
         return new WriteContext(stored.asOf(revision), encryption, now, builds);
     }

@@ -9,6 +9,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -106,6 +107,11 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
     }
 
     // Its retries.
+
+    /** {@code state} with the history of the owners whose names {@code write} may have changed. */
+    PublishedState narrow(PublishedState state, Write write) {
+        return listsChanges() ? state.narrowedTo(PropertyOwners.ofAll(write.changes().map(Change::name).toList())) : state;
+    }
 
     /** Whether the command has failed only because the state has changed since it was encoded, so it may be encoded again. */
     boolean isOutdated(Write write, Outcome outcome) {

@@ -38,6 +38,7 @@ public final class Writer {
     private final WriteValidator validator;
     private final WriteContextReader reader;
     private final RetryDetector retries;
+    private final CommandEncoder encoder;
     private final OtherApplicationsCheck applications;
     private final TrialRunner trials;
     private final FollowerWriteRecheck recheck;
@@ -49,7 +50,7 @@ public final class Writer {
         this.retries = new RetryDetector(nodeClient, validator.limits().keysAgeMillis());
         RuleChecks checks = new RuleChecks(validator, new SecretReaders(nodeClient.node(), validator), retries);
         RuleStages rules = new RuleStages(checks);
-        CommandEncoder encoder = new CommandEncoder(nodeClient.node(), validator.encryption());
+        this.encoder = new CommandEncoder(nodeClient.node(), validator.encryption());
         SecretWrites secrets = new SecretWrites(nodeClient, validator.encryption());
         this.applications = new OtherApplicationsCheck(nodeClient, validator, rules);
         this.reader = new WriteContextReader(nodeClient, validator.encryption(), checks, retries, applications);
@@ -88,7 +89,7 @@ public final class Writer {
      */
     public Uni<CompletedWrite> write(Write write, Supplier<Executor> answers) {
         return Uni.createFrom().deferred(() -> {
-            PendingWrite pending = new PendingWrite(retries.withScopedKey(write), nodeClient);
+            PendingWrite pending = new PendingWrite(retries.withScopedKey(encoder.withPossibleCondition(write)), nodeClient);
             Uni<CompletedWrite> result = AuditLog
                     .of(pending, Uni.createFrom().completionStage(() -> start(pending)).plug(ResultDelivery.on(answers.get())))
                     .map(completed -> completed.with(pending.checkResults, pending.startProblems))
@@ -101,9 +102,9 @@ public final class Writer {
         return pipeline.run(pending, reader.local());
     }
 
-    /** As {@link RetryDetector#hasMadeNextRevision}, by the state of this node. */
-    public boolean hasMadeNextRevision(Write write) {
-        return retries.hasMadeNextRevision(retries.withScopedKey(write), reader.local());
+    /** As {@link RetryDetector#revisionMadeBy}, by the state of this node. */
+    public long revisionMadeBy(Write write) {
+        return retries.revisionMadeBy(retries.withScopedKey(write), reader.local());
     }
 
     /** What {@link WriteRule#NEXT_START} would find in {@code changes}, by the state of this node. May block. */

@@ -38,6 +38,7 @@ public record Remedies(Set<String> options, String body) {
             remedy("secret-withheld", "To store it for one application, use --app and --secret.", ACCEPT_UNREADABLE),
             remedy("secret-uncovered", ACCEPT_UNREADABLE),
             remedy("secret-unreadable", ACCEPT_UNREADABLE),
+            remedy("secret-reader-silent", ACCEPT_UNREADABLE),
             // Trials
             remedy("trial-required", "Add --trial.", "An administrator can write it at once, with --trial=none and --comment."),
             remedy("trial-required-later", "Make the change when it is due, with --trial instead of --at.",

@@ -27,12 +27,12 @@ public final class StatusReport {
                     member.text("revision"), member.text("version"));
         }
         add(lines, members.lines(), status.list("members"));
-        Table applications = new Table("APPLICATION", "INSTANCES", "REVISION", "WITH SHARED TOKEN");
+        Table applications = new Table("APPLICATION", "INSTANCES", "REVISION", "WITH SHARED TOKEN", "SIZE");
         List<Json> running = status.at("running").list("applications");
         running.forEach(it -> applications.add(it.text("name"), it.text("instances"), it.text("lowestRevision"),
-                it.text("sharedToken")));
+                it.text("sharedToken"), size(status, it.text("name"))));
         List<String> notRunning = status.at("running").texts("notRunning");
-        notRunning.forEach(it -> applications.add(it, "none"));
+        notRunning.forEach(it -> applications.add(it, "none", "", "", size(status, it)));
         add(lines, applications.lines(), running.isEmpty() ? notRunning : running);
         for (Json failed : status.at("running").list("failedStarts")) {
             lines.add("");
@@ -41,6 +41,21 @@ public final class StatusReport {
         List<String> problems = problems(status);
         add(lines, problems.stream().map(it -> "! " + it).toList(), problems);
         return lines;
+    }
+
+    /** Empty if the application has no properties, or the store does not say. */
+    private static String size(Json status, String application) {
+        return status.at("running").list("sizes").stream().filter(it -> it.text("application").equals(application))
+                .map(StatusReport::size).findFirst().orElse("");
+    }
+
+    private static String size(Json size) {
+        return kibibytes(size.text("bytes")) + (size.has("bytesMax") ? " of " + kibibytes(size.text("bytesMax")) : "");
+    }
+
+    /** Rounded up, and written as in the settings. */
+    private static String kibibytes(String bytes) {
+        return (Long.parseLong(bytes) + 1023) / 1024 + "K";
     }
 
     /** A follower knows neither the leader nor the members. */
@@ -77,6 +92,9 @@ public final class StatusReport {
                 .forEach(it -> problems.add(it.text("application") + ": no instance can start with the token "
                         + it.text("id")
                         + ", because it was made from another peer secret. Create a new token, and withdraw this one"));
+        running.list("sizes").stream().filter(it -> it.isTrue("nearlyFull"))
+                .forEach(it -> problems.add(it.text("application") + ": uses " + size(it)
+                        + ". Remove properties, or raise quarkus.raft-config.limits.application-size"));
         if (running.has("unknown") && !running.text("unknown").equals("0")) {
             problems.add("Instances that are starting, or have an earlier version: " + running.text("unknown"));
         }

@@ -43,10 +43,10 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * The package comment shows the path of a request. {@code runtime.answer.LocalApplication} answers it.
  * <p>
  * An application may be faulty or compromised. So it may delay or reject only a limited number of writes. Writes of its own
- * names, {@code %application.x}, have no limit, and wait longer for it. Thread-safe.
+ * names, {@code %application.x}, have no limit, and wait longer for it. So do writes of secrets. Thread-safe.
  */
 public final class RunningApplications {
-    /** For this time after a build has missed a timeout, it is only asked about writes of its own names. */
+    /** For this time after a build has missed a timeout, it is only asked about its own names and about secrets. */
     private static final long SILENT_MILLIS = 30_000;
     /** Larger writes are not checked: they would have to be sent to every application. */
     private static final int VALUES_BYTES_MAX = 1 << 20;
@@ -271,9 +271,10 @@ public final class RunningApplications {
         for (Map.Entry<ApplicationBuild, WriteCheckRound.Part> entry : round.parts()) {
             ApplicationBuild build = entry.getKey();
             WriteCheckRound.Part part = entry.getValue();
-            boolean isOwner = round.isOnlyOwner(build);
-            long timeoutMillis = isOwner ? ownersMillis : othersMillis;
-            boolean mayAnswer = !build.isUnknown() && (!isSilent(build) || isOwner);
+            // Without an answer, a secret is rejected if the build lacks its key: the build may read the name.
+            boolean isNeeded = round.isOnlyOwner(build) || !part.checkRequest().secrets().isEmpty();
+            long timeoutMillis = isNeeded ? ownersMillis : othersMillis;
+            boolean mayAnswer = !build.isUnknown() && (!isSilent(build) || isNeeded);
             if (mayAnswer && part.values().length() <= VALUES_BYTES_MAX && part.bytes() <= leftBytes) {
                 leftBytes -= part.bytes();
                 responses.put(build, ask(new FeedRequest.Check(build, part.values(), part.checkRequest()), timeoutMillis)

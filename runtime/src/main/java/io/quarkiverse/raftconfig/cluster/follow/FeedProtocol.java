@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.properties.state.FairShare;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 
@@ -23,7 +24,9 @@ import io.quarkiverse.raftconfig.properties.state.StoredToken;
  * at least twice in {@link FeedTiming#ALIVE_MILLIS}.
  * <p>
  * A node with enough followers refers others to those of its followers that serve. So the tree grows downwards. A follower that
- * serves takes the place of one that doesn't: otherwise the tree could not grow any more.
+ * serves takes the place of one that doesn't: otherwise the tree could not grow any more. If no follower serves, the
+ * applications
+ * have a {@link FairShare} of the links, so that one of them can't lock out the others.
  * <p>
  * The holder of a token for one application is served as long as the state has its token, through a {@link ApplicationFilter}.
  */
@@ -163,7 +166,7 @@ public final class FeedProtocol {
 
     /** @param token null unless the follower is a holder */
     private void accept(long now, FollowerFeed feed, @Nullable StoredToken token, PublishedState state) {
-        boolean hasRoom = makeRoom(now, feed);
+        boolean hasRoom = makeRoom(now, feed, token);
         feed.filter = hasRoom && token != null ? projections.filterFor(token, state) : null;
         boolean lacksKey = token != null && feed.filter == null;
         if (hasRoom && !lacksKey) {
@@ -173,7 +176,7 @@ public final class FeedProtocol {
         }
     }
 
-    private boolean makeRoom(long now, FollowerFeed newcomer) {
+    private boolean makeRoom(long now, FollowerFeed newcomer, @Nullable StoredToken token) {
         List<FollowerFeed> served = served();
         served.remove(newcomer);
         if (served.size() < followersMax) {
@@ -184,7 +187,18 @@ public final class FeedProtocol {
         if (leaf != null) {
             refer(now, leaf, List.of(Objects.requireNonNull(newcomer.follower.address())));
         }
-        return leaf != null;
+        return leaf != null || (served.stream().noneMatch(it -> canServe(it, newcomer)) && hasShare(token, served));
+    }
+
+    /** Whether the application of {@code token} gets a link from the reserve. Followers without one share a name. */
+    private boolean hasShare(@Nullable StoredToken token, List<FollowerFeed> served) {
+        long held = served.stream()
+                .filter(it -> applicationOf(it.filter == null ? null : it.filter.token).equals(applicationOf(token))).count();
+        return followersMax > 0 && FairShare.admits(followersMax, served.size(), held, false);
+    }
+
+    private static String applicationOf(@Nullable StoredToken token) {
+        return token == null ? "" : token.scope().application();
     }
 
     private static boolean canServe(FollowerFeed source, FollowerFeed follower) {

@@ -5,11 +5,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,6 +100,25 @@ public sealed class ClientVisibleState permits DecryptedState {
         return revision == revision() ? this : new ClientVisibleState(stored.asOf(revision));
     }
 
+    /** As {@link PublishedState#narrowedTo(String)}. */
+    public ClientVisibleState narrowedTo(String prefix) {
+        return with(stored.narrowedTo(prefix));
+    }
+
+    /** As {@link PublishedState#narrowedTo(Set)}. */
+    public ClientVisibleState narrowedTo(Set<String> owners) {
+        return with(stored.narrowedTo(owners));
+    }
+
+    private ClientVisibleState with(PublishedState narrowed) {
+        return narrowed == stored ? this : new ClientVisibleState(narrowed);
+    }
+
+    /** As {@link PublishedState#isAsAt}. */
+    public boolean isAsAt(long revision, String prefix) {
+        return stored.isAsAt(revision, prefix);
+    }
+
     /** As {@link History#reaches}. */
     public boolean reaches(long revision) {
         return stored.history().reaches(revision);
@@ -126,7 +145,7 @@ public sealed class ClientVisibleState permits DecryptedState {
         return stored.history().after(revision).stream().map(InternalNames::without).toList();
     }
 
-    /** All revisions in the history. */
+    /** As {@link History#newestFirst}. */
     public Stream<Revision> newestFirst() {
         return stored.history().newestFirst().stream().map(InternalNames::without);
     }
@@ -204,7 +223,7 @@ public sealed class ClientVisibleState permits DecryptedState {
         Set<String> since = new HashSet<>();
         for (Revision revision : stored.history().newestFirst()) {
             if (PlanEvent.reasonIn(revision) != null) {
-                planEvents(revision.revision()).stream()
+                PlanEvent.in(revision, stored.history().loggedAtMillis(revision.revision())).stream()
                         .filter(it -> it.type() == PlanEvent.Type.DROPPED && !since.contains(it.plan().name()))
                         .forEach(dropped::add);
             }
@@ -231,9 +250,7 @@ public sealed class ClientVisibleState permits DecryptedState {
     /** The proposal that was made at {@code revision}, even if it has ended; null if that revision has made none. */
     public @Nullable Proposal proposalMadeAt(long revision) {
         Revision made = stored.history().find(revision);
-        return made == null ? null
-                : Proposal.in(made.changes().stream().map(PropertyChange::after).filter(Objects::nonNull).toList()).stream()
-                        .findFirst().orElse(null);
+        return made == null ? null : proposalsIn(made, PropertyChange::after).stream().findFirst().orElse(null);
     }
 
     /** The proposal that {@code revision} has ended; null for none. */
@@ -249,11 +266,17 @@ public sealed class ClientVisibleState permits DecryptedState {
     }
 
     /** A retirement removes the other proposals of its application. Nobody has approved or rejected those. */
-    private static List<Proposal> endedBy(Revision revision) {
-        List<Proposal> removed = Proposal.in(revision.changes().stream().filter(it -> it.after() == null)
-                .map(PropertyChange::before).filter(Objects::nonNull).toList());
+    private List<Proposal> endedBy(Revision revision) {
+        List<Proposal> removed = proposalsIn(revision, it -> it.after() == null ? it.before() : null);
         List<Proposal> retirements = removed.stream().filter(it -> it.retires() != null).toList();
         return retirements.isEmpty() ? removed : retirements;
+    }
+
+    /** Without a proposal for several applications, of which the history has only a part. */
+    private List<Proposal> proposalsIn(Revision revision, Function<PropertyChange, @Nullable Property> side) {
+        boolean isWhole = !stored.history().mayLackChangesOf(revision.revision());
+        return Proposal.in(revision.changes().stream().flatMap(it -> Stream.ofNullable(side.apply(it))).toList()).stream()
+                .filter(it -> isWhole || it.isIntact()).toList();
     }
 
     /** Whether it can be approved: nobody has changed it or one of its properties since. */

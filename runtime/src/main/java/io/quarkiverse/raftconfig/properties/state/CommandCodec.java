@@ -9,15 +9,17 @@ public final class CommandCodec {
     private static final int ROLLBACK_VERSION_NEWEST = 4;
     private static final int IN_SESSION = 66;
     private static final int SESSION_VERSION = 1;
+    private static final int BELOW_PREFIX = 67;
+    private static final int BELOW_PREFIX_VERSION = 1;
 
     private CommandCodec() {
     }
 
     public static byte[] encode(Command command) {
         if (command instanceof Transaction transaction) {
-            return TransactionCodec.encode(transaction);
+            return below(transaction.expectedPrefix(), TransactionCodec.encode(transaction));
         } else if (command instanceof Rollback rollback) {
-            return encode(rollback);
+            return below(rollback.expectedPrefix(), encode(rollback));
         } else if (command instanceof RestorePart part) {
             return StateWriter.toBytes(out -> out.u8(RESTORE_PART).u8(RESTORE_VERSION).string(part.restore).number(part.number)
                     .number(part.parts).number(part.properties).number(part.stateBytes).bytes(part.bytes));
@@ -26,6 +28,11 @@ public final class CommandCodec {
                     .number(sessionCommand.serial()).number(sessionCommand.begunAfter()).bytes(encode(sessionCommand.write())));
         }
         throw new AssertionError("unhandled command: " + command);
+    }
+
+    private static byte[] below(String expectedPrefix, byte[] write) {
+        return expectedPrefix.isEmpty() ? write
+                : StateWriter.toBytes(out -> out.u8(BELOW_PREFIX).u8(BELOW_PREFIX_VERSION).string(expectedPrefix).bytes(write));
     }
 
     /** Its versions 1 to 4 have the stamps of the versions 2 to 5 of a transaction. */
@@ -53,6 +60,8 @@ public final class CommandCodec {
             case RESTORE_PART -> StateReader.read("a part of a restore", bytes, CommandCodec::readPart);
             case ROLLBACK -> StateReader.read("a rollback", bytes, CommandCodec::readRollback);
             case IN_SESSION -> StateReader.read("a write in a session", bytes, CommandCodec::readSessionCommand);
+            case BELOW_PREFIX ->
+                StateReader.read("a write with a condition for a prefix", bytes, CommandCodec::readBelowPrefix);
             default -> TransactionCodec.decode(bytes);
         };
     }
@@ -72,7 +81,17 @@ public final class CommandCodec {
         in.u8();
         int version = in.version("rollback", ROLLBACK_VERSION, ROLLBACK_VERSION_NEWEST);
         return new Rollback(TransactionCodec.readStamp(in, version + 1), in.string(), in.nullable(), in.nullable(),
-                in.number() - 1, in.number(), in.string());
+                in.number() - 1, "", in.number(), in.string());
+    }
+
+    private static Command readBelowPrefix(StateReader in) {
+        in.u8();
+        in.version("write with a condition for a prefix", BELOW_PREFIX_VERSION, BELOW_PREFIX_VERSION);
+        String prefix = in.string();
+        byte[] write = in.bytes();
+        return write.length > 0 && write[0] == ROLLBACK
+                ? StateReader.read("a rollback", write, CommandCodec::readRollback).below(prefix)
+                : TransactionCodec.decode(write).below(prefix);
     }
 
     private static SessionCommand readSessionCommand(StateReader in) {

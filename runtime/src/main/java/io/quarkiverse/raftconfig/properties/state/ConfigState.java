@@ -112,7 +112,7 @@ public final class ConfigState {
         }
         Outcome outcome = decide(command);
         sessions = sessions.within(command.stamp().keysMax(), timeMillis, command.stamp().keysAgeMillis());
-        history = history.within(command.stamp().history(), timeMillis);
+        history = new HistoryTrimmer(command.stamp().history(), timeMillis, command.stamp().hasShares()).trim(history);
         historyDroppedAt = command.stamp().history().revisions() == 0 ? lastApplied : historyDroppedAt;
         return outcome;
     }
@@ -247,7 +247,7 @@ public final class ConfigState {
         IdempotencyRecord remembered = keys.find(key, command.stamp().namesCallers());
         if (remembered != null) {
             return remembered.answer(command, fingerprint);
-        } else if (keys.size() >= command.stamp().keysMax()) {
+        } else if (!keys.haveRoomFor(key, command.stamp())) {
             return new Outcome.KeysExhausted();
         }
         boolean succeeded = succeeds(command);
@@ -293,7 +293,7 @@ public final class ConfigState {
     }
 
     private Outcome change(Transaction transaction, boolean succeeded) {
-        if (!isAt(transaction.expectedRevision())) {
+        if (!isAt(transaction.expectedRevision(), transaction.expectedPrefix())) {
             return new Outcome.Mismatch(Outcome.WHOLE_STATE, table.revision());
         }
         List<Change> changes = transaction.changes(succeeded);
@@ -315,17 +315,18 @@ public final class ConfigState {
         return new Outcome.Applied(table.revision(), succeeded, results, false);
     }
 
-    private boolean isAt(long expected) {
-        return expected == Transaction.ANY_REVISION || expected == table.revision();
+    private boolean isAt(long expected, String prefix) {
+        return expected == Transaction.ANY_REVISION || snapshot().isAsAt(expected, prefix);
     }
 
     private Outcome rollBack(Rollback rollback) {
         long to = rollback.toRevision();
         long revision = table.revision();
-        if (!isAt(rollback.expectedRevision()) || to > revision) {
+        History reaching = snapshot().narrowedTo(rollback.prefix()).history();
+        if (!isAt(rollback.expectedRevision(), rollback.expectedPrefix()) || to > revision) {
             return new Outcome.Mismatch(Outcome.WHOLE_STATE, revision);
-        } else if (!history.reaches(to)) {
-            return new Outcome.Compacted(history.oldestRevision());
+        } else if (!reaching.reaches(to)) {
+            return new Outcome.Compacted(reaching.oldestRevision());
         }
         RevisionBuilder builder = new RevisionBuilder(table, rollback.by(), shownMillis, rollback.comment());
         for (PropertyChange back : Plans.back(snapshot(), to, rollback.prefix(), clocks())) {

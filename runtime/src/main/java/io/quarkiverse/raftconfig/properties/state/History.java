@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.properties.state;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -19,7 +21,7 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 
 /**
- * The last revisions, up to the newest. Only that of a {@link ScopeProjection} has gaps. Immutable.
+ * The last revisions, up to the newest. Immutable.
  *
  * <pre>
  * revision   1 ... 4 | 5        6    ...  newest
@@ -28,14 +30,27 @@ import io.quarkiverse.raftconfig.RevisionCompacted;
  * </pre>
  *
  * Requests for older revisions or states fail with {@link RevisionCompacted}.
+ * <p>
+ * If a store has several applications, each loses its old changes at its own pace ({@link HistoryTrimmer}). The oldest revision
+ * is then that of the shortest history, and {@link #narrowedTo} goes back further for the others:
+ *
+ * <pre>
+ * revision   3   4   5   6   7   8
+ * billing    x           x           from revision 1 on
+ * orders         -   -       x   x   from revision 6 on, as is the history of all
+ * </pre>
+ *
+ * Such a history has gaps where it has dropped the revisions of others. So has that of a {@link ScopeProjection}.
  *
  * @param oldestRevision from which on it lacks nothing; one more than the newest revision if all are forgotten
  * @param newestRevision the revision of the state that it belongs to
+ * @param kept those before the oldest revision may lack the changes of some owners
  * @param loggedAtMillis the log's time at each revision. It never decreases, unlike the time that the revision itself shows
  * @param sizeBytes the estimated memory of the history: mostly earlier values of properties
+ * @param owners null unless it is {@link #narrowedTo} these
  */
 public record History(long oldestRevision, long newestRevision, TreePMap<Long, Revision> kept,
-        TreePMap<Long, Long> loggedAtMillis, long sizeBytes) {
+        TreePMap<Long, Long> loggedAtMillis, long sizeBytes, HistoryShares shares, @Nullable Set<String> owners) {
 
     /** The history of a state to which nothing was written. */
     static final History EMPTY = forgottenUpTo(0);
@@ -45,17 +60,42 @@ public record History(long oldestRevision, long newestRevision, TreePMap<Long, R
 
     /** Without the revisions up to {@code newest}. */
     static History forgottenUpTo(long newestRevision) {
-        return new History(newestRevision + 1, newestRevision, TreePMap.empty(), TreePMap.empty(), 0);
+        return new History(newestRevision + 1, newestRevision, TreePMap.empty(), TreePMap.empty(), 0,
+                HistoryShares.emptyUpTo(newestRevision), null);
     }
 
     /** The same, after revisions up to {@code newest} that have nothing for it. */
     History upTo(long newest) {
-        return new History(oldestRevision, newest, kept, loggedAtMillis, sizeBytes);
+        return new History(oldestRevision, newest, kept, loggedAtMillis, sizeBytes, shares, owners);
+    }
+
+    /** Whether it goes back further for some owners than for others. */
+    public boolean isUneven() {
+        return oldestRevision > shares.droppedUpTo() + 1;
+    }
+
+    /** Whether the changes of some owners may have been dropped from {@code revision}. */
+    boolean mayLackChangesOf(long revision) {
+        return owners != null || revision < oldestRevision;
+    }
+
+    /**
+     * The history of these {@link PropertyOwners}, which may go back further than that of all. Only their names are right in
+     * the earlier states that it returns, and it may leave out revisions that have none of their changes.
+     */
+    History narrowedTo(Set<String> only) {
+        if (owners != null || !isUneven()) {
+            return this;
+        }
+        long droppedUpTo = only.stream().mapToLong(shares::droppedUpTo).max().orElse(shares.droppedUpTo());
+        return new History(droppedUpTo + 1, newestRevision, kept, loggedAtMillis, sizeBytes, shares, only);
     }
 
     /** The first revision that it has after {@code revision}; null for none. */
     public @Nullable Long firstAfter(long revision) {
-        return kept.higherKey(revision);
+        return owners == null ? kept.higherKey(revision)
+                : owners.stream().flatMap(it -> Stream.ofNullable(shares.of(it).revisions().higher(revision)))
+                        .min(Comparator.naturalOrder()).orElse(null);
     }
 
     /**
@@ -82,12 +122,23 @@ public record History(long oldestRevision, long newestRevision, TreePMap<Long, R
         if (!reaches(revision)) {
             throw new RevisionCompacted(revision + 1, oldestRevision());
         }
-        return kept.tailMap(revision, false).values();
+        return keptAfter(revision).values();
+    }
+
+    private NavigableMap<Long, Revision> keptAfter(long revision) {
+        if (owners == null) {
+            return kept.tailMap(revision, false);
+        }
+        NavigableMap<Long, Revision> found = new TreeMap<>();
+        for (String owner : owners) {
+            shares.of(owner).revisions().tailSet(revision, false).forEach(it -> found.put(it, kept.get(it)));
+        }
+        return found;
     }
 
     /** The names that were changed after {@code revision}, also if they were removed again, as far as the history shows. */
     Set<String> changedAfter(long revision) {
-        return kept.tailMap(revision, false).values().stream().flatMap(it -> it.changes().stream()).map(PropertyChange::name)
+        return keptAfter(revision).values().stream().flatMap(it -> it.changes().stream()).map(PropertyChange::name)
                 .collect(Collectors.toSet());
     }
 
@@ -126,7 +177,7 @@ public record History(long oldestRevision, long newestRevision, TreePMap<Long, R
         }
         return new History(oldestRevision, newestRevision + 1, kept.plus(next.revision(), next),
                 loggedAtMillis.plus(next.revision(), atMillis),
-                sizeBytes + sizeBytes(next));
+                sizeBytes + sizeBytes(next), shares.with(next), owners);
     }
 
     /**
@@ -139,10 +190,15 @@ public record History(long oldestRevision, long newestRevision, TreePMap<Long, R
         for (Revision revision : next) {
             revisions = revisions.plus(revision.revision(), revision);
         }
-        while (revisions.size() > stored.kept.size()) {
-            revisions = revisions.minusFirstEntry();
+        for (var share : shares.byOwner().entrySet()) {
+            for (long dropped : share.getValue().revisions().headSet(stored.shares.droppedUpTo(share.getKey()), true)) {
+                revisions = stored.kept.containsKey(dropped)
+                        ? revisions.plus(dropped, without(share.getKey(), Objects.requireNonNull(revisions.get(dropped))))
+                        : revisions.minus(dropped);
+            }
         }
-        return new History(stored.oldestRevision, stored.newestRevision, revisions, stored.loggedAtMillis, stored.sizeBytes);
+        return new History(stored.oldestRevision, stored.newestRevision, revisions, stored.loggedAtMillis, stored.sizeBytes,
+                stored.shares, null);
     }
 
     /** Without the revisions before {@code oldest}. */
@@ -154,25 +210,35 @@ public record History(long oldestRevision, long newestRevision, TreePMap<Long, R
         return rest;
     }
 
-    private History withoutOldest() {
-        return new History(kept.firstKey() + 1, newestRevision, kept.minusFirstEntry(), loggedAtMillis.minusFirstEntry(),
-                sizeBytes - sizeBytes(kept.firstEntry().getValue()));
+    /** The same, after all owners have lost {@code revision} and the earlier ones. */
+    History levelledAt(long revision) {
+        History rest = since(revision + 1);
+        return new History(Math.max(oldestRevision, revision + 1), newestRevision, rest.kept, rest.loggedAtMillis,
+                rest.sizeBytes, rest.shares.levelledAt(revision), null);
     }
 
-    /** Without revisions that exceed {@code limits} at {@code nowMillis}, the log's time. Part of the format. */
-    History within(HistoryLimits limits, long nowMillis) {
-        History rest = this;
-        while (!rest.kept.isEmpty()) {
-            boolean tooMany = rest.kept.size() > limits.revisions();
-            boolean tooOld = nowMillis - loggedAtMillis(rest.oldestRevision()) >= limits.ageMillis();
-            // The newest revision is always kept, so that it can be undone, even if it replaced nearly all properties.
-            boolean tooLarge = rest.sizeBytes > limits.bytes() && rest.kept.size() > 1;
-            if (!tooMany && !tooOld && !tooLarge) {
-                break;
-            }
-            rest = rest.withoutOldest();
-        }
-        return rest;
+    History withoutOldest() {
+        Revision oldest = kept.firstEntry().getValue();
+        HistoryShares rest = shares.without(oldest);
+        return new History(Math.max(oldestRevision, oldest.revision() + 1), newestRevision, kept.minusFirstEntry(),
+                loggedAtMillis.minusFirstEntry(), sizeBytes - sizeBytes(oldest),
+                isUneven() ? rest.levelledAt(oldest.revision()) : rest, null);
+    }
+
+    /** Without the oldest changes of {@code owner}. Their revision stays if it also has changes of others. */
+    History withoutOldestOf(String owner) {
+        long number = shares.of(owner).revisions().first();
+        Revision whole = Objects.requireNonNull(kept.get(number));
+        Revision rest = without(owner, whole);
+        boolean isGone = rest.changes().isEmpty();
+        return new History(Math.max(oldestRevision, number + 1), newestRevision,
+                isGone ? kept.minus(number) : kept.plus(number, rest), isGone ? loggedAtMillis.minus(number) : loggedAtMillis,
+                sizeBytes - sizeBytes(whole) + (isGone ? 0 : sizeBytes(rest)), shares.without(owner, whole), null);
+    }
+
+    private static Revision without(String owner, Revision revision) {
+        return new Revision(revision.revision(), revision.by(), revision.at(), revision.comment(),
+                revision.changes().stream().filter(it -> !PropertyOwners.of(it.name()).equals(owner)).toList());
     }
 
     /**
@@ -225,29 +291,33 @@ public record History(long oldestRevision, long newestRevision, TreePMap<Long, R
             throw new RevisionCompacted(from, oldestRevision());
         }
         NavigableMap<String, Span> spans = new TreeMap<>();
-        for (Revision revision : kept.subMap(from, false, to, true).values()) {
+        for (Revision revision : keptAfter(from).headMap(to, true).values()) {
             for (PropertyChange change : revision.changes()) {
                 Span earlier = spans.get(change.name());
                 spans.put(change.name(), new Span(earlier == null ? change.before() : earlier.before, change.after()));
             }
         }
+        // The later changes of other owners may be missing.
+        spans.keySet().removeIf(name -> owners != null && !owners.contains(PropertyOwners.of(name)));
         return spans;
     }
 
-    /** All revisions in the history. */
+    /** All revisions in the history, also those before the oldest complete one. */
     public Collection<Revision> newestFirst() {
-        return kept.descendingMap().values();
+        return (owners == null ? kept : keptAfter(0)).descendingMap().values();
     }
 
     /** Part of the format. */
     static long sizeBytes(Revision revision) {
-        long bytes = OVERHEAD_BYTES + TransactionCodec.utf8Length(revision.by())
-                + TransactionCodec.utf8Length(revision.comment());
-        for (PropertyChange change : revision.changes()) {
-            Property before = change.before();
-            bytes += OVERHEAD_BYTES + TransactionCodec.utf8Length(change.name())
-                    + PublishedState.sizeBytes(before);
-        }
-        return bytes;
+        return sizeBytesOfHead(revision) + revision.changes().stream().mapToLong(History::sizeBytes).sum();
+    }
+
+    /** Without its changes. */
+    static long sizeBytesOfHead(Revision revision) {
+        return OVERHEAD_BYTES + TransactionCodec.utf8Length(revision.by()) + TransactionCodec.utf8Length(revision.comment());
+    }
+
+    static long sizeBytes(PropertyChange change) {
+        return OVERHEAD_BYTES + TransactionCodec.utf8Length(change.name()) + PublishedState.sizeBytes(change.before());
     }
 }

@@ -36,9 +36,16 @@ final class HistoryCodec {
                 .map(revision -> out -> write(out, revision, history.loggedAtMillis(revision.revision()), withShownTimes)));
     }
 
+    /** For a history that goes back further for some owners: {@link #numberedPieces}, and what each owner has lost. */
+    static Stream<Consumer<StateWriter>> unevenPieces(History history) {
+        Consumer<StateWriter> horizons = out -> out.all(history.shares().horizons().entrySet(),
+                (to, horizon) -> to.string(horizon.getKey()).number(horizon.getValue()));
+        return Stream.concat(numberedPieces(history), Stream.of(horizons));
+    }
+
     /** For a history with gaps: each revision has its number. */
     static Stream<Consumer<StateWriter>> numberedPieces(History history) {
-        Consumer<StateWriter> head = out -> out.number(history.oldestRevision()).number(history.kept().size());
+        Consumer<StateWriter> head = out -> out.number(history.shares().droppedUpTo() + 1).number(history.kept().size());
         return Stream.concat(Stream.of(head), history.newestFirst().stream().map(revision -> out -> write(
                 out.number(revision.revision()), revision, history.loggedAtMillis(revision.revision()), true)));
     }
@@ -64,6 +71,27 @@ final class HistoryCodec {
         return read(in, newest - count + 1, newest, count, later -> later - 1, now, withShownTimes);
     }
 
+    /** Reads {@link #unevenPieces}. */
+    static History readUneven(StateReader in, long newest, TreePMap<String, Property> now) {
+        History all = readNumbered(in, newest, now);
+        HistoryShares shares = all.shares();
+        long oldest = all.oldestRevision();
+        for (int left = in.count(); left > 0; left--) {
+            String owner = in.string();
+            long horizon = in.number();
+            if (horizon <= shares.droppedUpTo(owner) || horizon > newest
+                    || shares.of(owner).revisions().floor(horizon) != null) {
+                throw new MalformedStateException("the history has changes that it has dropped");
+            }
+            shares = shares.withHorizon(owner, horizon);
+            oldest = Math.max(oldest, horizon + 1);
+        }
+        if (all.kept().tailMap(oldest, true).size() != newest - oldest + 1) {
+            throw new MalformedStateException("the history lacks revisions that it has not dropped");
+        }
+        return new History(oldest, newest, all.kept(), all.loggedAtMillis(), all.sizeBytes(), shares, null);
+    }
+
     /** Reads {@link #numberedPieces}. */
     static History readNumbered(StateReader in, long newest, TreePMap<String, Property> now) {
         return read(in, in.place(), newest, in.count(), later -> in.place(), now, true);
@@ -76,6 +104,7 @@ final class HistoryCodec {
         SortedMap<Long, Revision> revisions = new TreeMap<>();
         SortedMap<Long, Long> loggedAtMillis = new TreeMap<>();
         long sizeBytes = 0;
+        HistoryShares shares = HistoryShares.emptyUpTo(oldest - 1);
         long laterMillis = Long.MAX_VALUE;
         long later = newest + 1;
         for (int i = 0; i < count; i++) {
@@ -92,9 +121,10 @@ final class HistoryCodec {
             Revision revision = new Revision(number, by, at, in.nullable(), readChanges(in, number, now, touched));
             revisions.put(number, revision);
             sizeBytes += History.sizeBytes(revision);
+            shares = shares.with(revision);
         }
         return new History(oldest, newest, TreePMap.fromSortedMap(revisions), TreePMap.fromSortedMap(loggedAtMillis),
-                sizeBytes);
+                sizeBytes, shares, null);
     }
 
     /** @param touched the properties that later revisions have changed, as they were before that; null if one did not exist */

@@ -33,6 +33,12 @@ final class IdempotencyRecord {
             return new Key(StampedCommand.ownerOf(key), StampedCommand.keyAsSent(key));
         }
 
+        /** Whose share it counts towards: the application if it was sent with its token, otherwise the caller. */
+        String holder() {
+            int end = key.indexOf(TokenScope.KEY_PREFIX_END);
+            return end < 0 ? by : key.substring(0, end + 1);
+        }
+
         @Override
         public int compareTo(Key other) {
             int byKey = key.compareTo(other.key);

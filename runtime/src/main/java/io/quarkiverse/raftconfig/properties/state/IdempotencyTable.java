@@ -7,9 +7,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
-/** The outcomes of recent commands by idempotency key, the oldest first, so that a retry gets the first result. Immutable. */
-record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<IdempotencyRecord.Key, IdempotencyRecord> byKey) {
-    static final IdempotencyTable EMPTY = new IdempotencyTable(TreePMap.empty(), TreePMap.empty());
+/**
+ * The outcomes of recent commands by idempotency key, the oldest first, so that a retry gets the first result. Immutable.
+ *
+ * @param counts of the keys, by {@link IdempotencyRecord.Key#holder}
+ */
+record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<IdempotencyRecord.Key, IdempotencyRecord> byKey,
+        TreePMap<String, Integer> counts) {
+
+    static final IdempotencyTable EMPTY = new IdempotencyTable(TreePMap.empty(), TreePMap.empty(), TreePMap.empty());
 
     int size() {
         return byIndex.size();
@@ -38,8 +44,20 @@ record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<Idem
         return byIndex.isEmpty() ? index : Math.max(index, byIndex.lastKey() + 1);
     }
 
+    /** Part of the format. */
+    boolean haveRoomFor(IdempotencyRecord.Key key, Transaction.Stamp stamp) {
+        return stamp.hasShares() ? FairShare.admits(stamp.keysMax(), size(), counts.getOrDefault(key.holder(), 0), false)
+                : size() < stamp.keysMax();
+    }
+
+    private TreePMap<String, Integer> countsAfter(IdempotencyRecord.Key key, int added) {
+        int count = counts.getOrDefault(key.holder(), 0) + added;
+        return count == 0 ? counts.minus(key.holder()) : counts.plus(key.holder(), count);
+    }
+
     IdempotencyTable with(IdempotencyRecord remembered) {
-        return new IdempotencyTable(byIndex.plus(remembered.index, remembered), byKey.plus(remembered.key, remembered));
+        return new IdempotencyTable(byIndex.plus(remembered.index, remembered), byKey.plus(remembered.key, remembered),
+                countsAfter(remembered.key, 1));
     }
 
     /** Without the keys that are {@code ageMillis} old or older. Times never fall along a log. Part of the format. */
@@ -51,7 +69,8 @@ record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<Idem
         IdempotencyTable rest = this;
         while (!rest.byIndex.isEmpty() && isForgotten.test(rest.byIndex.firstEntry().getValue())) {
             IdempotencyRecord oldest = rest.byIndex.firstEntry().getValue();
-            rest = new IdempotencyTable(rest.byIndex.minusFirstEntry(), rest.byKey.minus(oldest.key));
+            rest = new IdempotencyTable(rest.byIndex.minusFirstEntry(), rest.byKey.minus(oldest.key),
+                    rest.countsAfter(oldest.key, -1));
         }
         return rest;
     }
@@ -109,6 +128,7 @@ record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<Idem
         // Not key by key with persistent maps, which is slow: there may be very many, and a restore is read between two heartbeats.
         SortedMap<Long, IdempotencyRecord> byIndex = new TreeMap<>();
         SortedMap<IdempotencyRecord.Key, IdempotencyRecord> byKey = new TreeMap<>();
+        SortedMap<String, Integer> counts = new TreeMap<>();
         IdempotencyRecord before = null;
         for (IdempotencyRecord remembered : in.all(it -> IdempotencyRecord.readFrom(it, withShownTimes))) {
             boolean inOrder = before == null
@@ -117,8 +137,10 @@ record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<Idem
                 throw new MalformedStateException("the remembered keys are not in order");
             }
             byIndex.put(remembered.index, remembered);
+            counts.merge(remembered.key.holder(), 1, Integer::sum);
             before = remembered;
         }
-        return new IdempotencyTable(TreePMap.fromSortedMap(byIndex), TreePMap.fromSortedMap(byKey));
+        return new IdempotencyTable(TreePMap.fromSortedMap(byIndex), TreePMap.fromSortedMap(byKey),
+                TreePMap.fromSortedMap(counts));
     }
 }

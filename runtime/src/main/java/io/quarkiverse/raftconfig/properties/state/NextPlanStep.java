@@ -145,7 +145,18 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
             return Set.of();
         }
         Set<String> names = unreadable.stream().map(it -> Plans.nameOf(it.name())).collect(Collectors.toSet());
-        Set<Long> revisions = Plans.of(state, names).stream().map(PlannedChange::revision).collect(Collectors.toSet());
+        return together(Plans.of(state, names).stream(), state);
+    }
+
+    /** The names of the stored plans of these {@link PropertyOwners}, and of those that were planned with them. */
+    public static Set<String> plannedBy(Set<String> owners, PublishedState state) {
+        return owners.isEmpty() ? Set.of()
+                : together(Plans.stored(state).map(Plan::change).filter(it -> owners.contains(PropertyOwners.of(it.name()))),
+                        state);
+    }
+
+    private static Set<String> together(Stream<PlannedChange> some, PublishedState state) {
+        Set<Long> revisions = some.map(PlannedChange::revision).collect(Collectors.toSet());
         return Plans.stored(state).filter(it -> revisions.contains(it.change().revision())).map(Plan::stored)
                 .collect(Collectors.toSet());
     }

@@ -230,7 +230,7 @@ public final class Plans {
     static Collection<PropertyChange> back(PublishedState state, long toRevision, String prefix, Clocks now) {
         SortedMap<String, PropertyChange> changes = new TreeMap<>();
         List<Plan> ended = new ArrayList<>();
-        for (PropertyChange change : state.diff(state.revision(), toRevision, "")) {
+        for (PropertyChange change : state.narrowedTo(prefix).diff(state.revision(), toRevision, "")) {
             boolean isPlan = Plan.isOfState(change.name());
             Plan then = !isPlan || change.after() == null ? null : Plan.of(change.after());
             if ((isPlan ? nameOf(change.name()) : change.name()).startsWith(prefix) && !StoredToken.isStored(change.name())) {

@@ -126,6 +126,38 @@ public final class PublishedState {
         return history.reaches(revision) && history.firstAfter(revision) == null;
     }
 
+    /**
+     * Whether the names that begin with {@code prefix} are as they were at {@code revision}, with their plans, proposals and
+     * tokens. False if the history no longer shows that. Part of the format.
+     *
+     * @param prefix empty for the whole state
+     */
+    public boolean isAsAt(long revision, String prefix) {
+        if (revision >= revision() || prefix.isEmpty()) {
+            return revision == revision();
+        }
+        History own = narrowedTo(prefix).history;
+        return own.reaches(revision)
+                && own.changedAfter(revision).stream().noneMatch(name -> PropertyOwners.isBelow(prefix, name));
+    }
+
+    /** As {@link #narrowedTo(Set)}, for the names that begin with {@code prefix}. */
+    public PublishedState narrowedTo(String prefix) {
+        String owner = history.isUneven() ? PropertyOwners.below(prefix) : null;
+        return owner == null ? this : narrowedTo(Set.of(owner));
+    }
+
+    /**
+     * The same state, with a history that goes back as far as that of these {@link PropertyOwners} does. In its earlier states,
+     * only their names are right.
+     */
+    public PublishedState narrowedTo(Set<String> owners) {
+        return history.isUneven()
+                ? new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history.narrowedTo(owners),
+                        formerClusters, secretMarks)
+                : this;
+    }
+
     /** The index of the newest idempotency key in the state; 0 for none. */
     public long newestKey() {
         return keys.newestIndex();
@@ -145,11 +177,13 @@ public final class PublishedState {
 
     /**
      * The same state for a follower. It needs no sessions, because it does not decide whether a write is a retry, and it gets
-     * the former clusters with each sign of life. It may be of a version that can't read them here.
+     * the former clusters with each sign of life. It may be of a version that can't read them here, or a history that is
+     * longer for some owners.
      */
     PublishedState forFollower() {
-        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, SessionTable.EMPTY, history,
-                FormerClusters.NONE, SecretMarks.NONE);
+        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, SessionTable.EMPTY,
+                history.isUneven() ? history.levelledAt(history.oldestRevision() - 1) : history, FormerClusters.NONE,
+                SecretMarks.NONE);
     }
 
     PublishedState with(FormerClusters newFormerClusters) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param prefix the beginning of the names; empty for all
  */
 public record Rollback(Transaction.Stamp stamp, String by, @Nullable String comment, @Nullable String idempotencyKey,
-        long expectedRevision, long toRevision, String prefix) implements StampedCommand {
+        long expectedRevision, String expectedPrefix, long toRevision, String prefix) implements StampedCommand {
 
     public Rollback {
         if (toRevision < 0 || expectedRevision < Transaction.ANY_REVISION) {
@@ -21,28 +21,33 @@ public record Rollback(Transaction.Stamp stamp, String by, @Nullable String comm
 
     /** Without a stamp, at any revision of the whole state. */
     public Rollback(String by, @Nullable String comment, @Nullable String idempotencyKey, long toRevision, String prefix) {
-        this(Transaction.Stamp.NONE, by, comment, idempotencyKey, Transaction.ANY_REVISION, toRevision, prefix);
+        this(Transaction.Stamp.NONE, by, comment, idempotencyKey, Transaction.ANY_REVISION, "", toRevision, prefix);
     }
 
     @Override
     public Rollback stamped(Transaction.Stamp stamp) {
-        return new Rollback(stamp, by, comment, idempotencyKey, expectedRevision, toRevision, prefix);
+        return new Rollback(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, toRevision, prefix);
     }
 
     @Override
     public Rollback named(String by) {
-        return new Rollback(stamp, by, comment, idempotencyKey, expectedRevision, toRevision, prefix);
+        return new Rollback(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, toRevision, prefix);
     }
 
     @Override
     public Rollback unnamed() {
         return new Rollback(stamp, "", comment, idempotencyKey == null ? null : StampedCommand.keyAsSent(idempotencyKey),
-                expectedRevision, toRevision, prefix);
+                expectedRevision, expectedPrefix, toRevision, prefix);
     }
 
     /** The same, with an expected revision of the whole state. */
     public Rollback expecting(long expectedRevision) {
-        return new Rollback(stamp, by, comment, idempotencyKey, expectedRevision, toRevision, prefix);
+        return new Rollback(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, toRevision, prefix);
+    }
+
+    /** As {@link Transaction#below}. */
+    public Rollback below(String expectedPrefix) {
+        return new Rollback(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, toRevision, prefix);
     }
 
     /** Without comment and key. */

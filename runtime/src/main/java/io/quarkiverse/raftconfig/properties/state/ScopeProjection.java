@@ -3,10 +3,12 @@ package io.quarkiverse.raftconfig.properties.state;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -32,6 +34,7 @@ public final class ScopeProjection {
     private static final String HIDDEN_REASON = "the history of a member has the reason";
 
     private final TokenScope scope;
+    private final Set<String> owners;
     private final Secrets secrets;
 
     private final SortedSet<String> unreadable = new TreeSet<>();
@@ -54,6 +57,7 @@ public final class ScopeProjection {
 
     public ScopeProjection(TokenScope scope, Secrets secrets, PublishedState stored) {
         this.scope = scope;
+        this.owners = PropertyOwners.readWith(Stream.concat(Stream.of(scope.application()), scope.profiles().stream()));
         this.secrets = secrets;
         this.stored = stored;
         this.projected = whole(stored);
@@ -71,10 +75,14 @@ public final class ScopeProjection {
     /** @param newest a later state of the same cluster */
     public void update(PublishedState newest) {
         if (newest != stored) {
-            boolean follows = newest.repairs() == stored.repairs() && newest.history().reaches(stored.revision());
+            boolean follows = newest.repairs() == stored.repairs() && historyOf(newest).reaches(stored.revision());
             projected = follows ? next(newest) : whole(newest);
             stored = newest;
         }
+    }
+
+    private History historyOf(PublishedState state) {
+        return state.history().narrowedTo(owners);
     }
 
     private PublishedState whole(PublishedState newest) {
@@ -85,14 +93,14 @@ public final class ScopeProjection {
                 properties.put(property.name(), current(property));
             }
         }
-        History history = History.forgottenUpTo(newest.history().oldestRevision() - 1);
+        History history = History.forgottenUpTo(historyOf(newest).oldestRevision() - 1);
         return stateOf(newest, PropertyTable.of(newest.revision(), newest.namesRevision(), TreePMap.fromSortedMap(properties)),
                 newest.keys.beginningWith(scope.keyPrefix()), extended(history, newest));
     }
 
     private PublishedState next(PublishedState newest) {
         PropertyTable table = projected.table;
-        for (Revision revision : newest.history().after(stored.revision())) {
+        for (Revision revision : historyOf(newest).after(stored.revision())) {
             for (PropertyChange change : revision.changes()) {
                 if (scope.covers(change.name())) {
                     unreadable.remove(change.name());
@@ -112,7 +120,7 @@ public final class ScopeProjection {
 
     /** With the later revisions of {@code newest}, and without those that it has dropped. */
     private History extended(History earlier, PublishedState newest) {
-        History all = newest.history();
+        History all = historyOf(newest);
         History history = earlier;
         for (Revision revision : all.after(earlier.newestRevision())) {
             if (revision.changes().stream().anyMatch(change -> scope.covers(change.name()))) {

@@ -32,6 +32,11 @@ public record SessionCommand(long session, long serial, long begunAfter, Stamped
     }
 
     @Override
+    public String expectedPrefix() {
+        return write.expectedPrefix();
+    }
+
+    @Override
     public String by() {
         return write.by();
     }

@@ -20,6 +20,9 @@ public sealed interface StampedCommand extends Command permits Transaction, Roll
     @Nullable
     String idempotencyKey();
 
+    /** As {@link Transaction#expectedPrefix}. */
+    String expectedPrefix();
+
     /**
      * The same for a cluster below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#NAMED_CALLERS}: without the caller's
      * name, also in the key. In such a cluster some nodes don't send names, and a retry must look the same through any node.

@@ -108,10 +108,9 @@ public final class StateDecrypter {
             }
         }
         History history = stored.history();
-        List<Revision> read = history.after(history.oldestRevision() - 1).stream().map(this::read).toList();
+        List<Revision> read = history.newestFirst().stream().map(this::read).toList();
         // Other names than before may be left out, so they count as changed.
-        return stored.reading(properties, stored.revision(),
-                History.forgottenUpTo(history.oldestRevision() - 1).followedBy(read, history));
+        return stored.reading(properties, stored.revision(), History.EMPTY.followedBy(read, history));
     }
 
     private Revision read(Revision revision) {

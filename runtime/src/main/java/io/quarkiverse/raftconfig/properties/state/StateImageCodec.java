@@ -19,8 +19,8 @@ import io.quarkiverse.raftconfig.Property;
 
 /**
  * Encodes and decodes a whole state, for snapshots and backups. If a change shows another time than the log's, the version is
- * 5, and keys, sessions and history have both times. Version 6 adds the former clusters, and 7 the {@link SecretMarks}.
- * Versions before 0.2.0 read 4 only.
+ * 5, and keys, sessions and history have both times. Version 6 adds the former clusters, and 7 the {@link SecretMarks}. In
+ * version 8, the history goes back further for some applications than for others. Versions before 0.2.0 read 4 only.
  * <p>
  * Canonical: equal states give equal bytes.
  */
@@ -29,6 +29,7 @@ final class StateImageCodec {
     private static final int VERSION_WITH_SHOWN_TIMES = 5;
     private static final int VERSION_WITH_FORMER_CLUSTERS = 6;
     private static final int VERSION_WITH_SECRET_MARKS = 7;
+    private static final int VERSION_WITH_UNEVEN_HISTORY = 8;
 
     record Content(PublishedState state, @Nullable RestoreStaging staging) {
     }
@@ -63,9 +64,11 @@ final class StateImageCodec {
             state.keys.writeTo(out, withShownTimes);
             state.sessions.writeTo(out, withShownTimes);
         };
-        Stream<Consumer<StateWriter>> history = HistoryCodec.pieces(state.history(), withShownTimes);
+        Stream<Consumer<StateWriter>> history = version == VERSION_WITH_UNEVEN_HISTORY
+                ? HistoryCodec.unevenPieces(state.history())
+                : HistoryCodec.pieces(state.history(), withShownTimes);
         Consumer<StateWriter> end = out -> {
-            if (version == VERSION_WITH_SECRET_MARKS) {
+            if (version >= VERSION_WITH_SECRET_MARKS) {
                 state.secretMarks().writeTo(out);
                 out.flag(!state.formerClusters().isEmpty());
             }
@@ -79,7 +82,9 @@ final class StateImageCodec {
     }
 
     private static int versionOf(PublishedState state) {
-        if (state.secretMarks().storedCount() > 0) {
+        if (state.history().isUneven()) {
+            return VERSION_WITH_UNEVEN_HISTORY;
+        } else if (state.secretMarks().storedCount() > 0) {
             return VERSION_WITH_SECRET_MARKS;
         } else if (!state.formerClusters().isEmpty()) {
             return VERSION_WITH_FORMER_CLUSTERS;
@@ -115,9 +120,10 @@ final class StateImageCodec {
         PropertyTable table = PropertyTable.of(revision, namesRevision, TreePMap.fromSortedMap(properties));
         IdempotencyTable keys = IdempotencyTable.readFrom(in, withShownTimes);
         SessionTable sessions = SessionTable.readFrom(in, withShownTimes);
-        History history = HistoryCodec.read(in, revision, table.byName(), withShownTimes);
-        SecretMarks marks = version == VERSION_WITH_SECRET_MARKS ? SecretMarks.readFrom(in) : SecretMarks.NONE;
-        boolean hasFormerClusters = version == VERSION_WITH_SECRET_MARKS ? in.flag() : version == VERSION_WITH_FORMER_CLUSTERS;
+        History history = version == VERSION_WITH_UNEVEN_HISTORY ? HistoryCodec.readUneven(in, revision, table.byName())
+                : HistoryCodec.read(in, revision, table.byName(), withShownTimes);
+        SecretMarks marks = version >= VERSION_WITH_SECRET_MARKS ? SecretMarks.readFrom(in) : SecretMarks.NONE;
+        boolean hasFormerClusters = version >= VERSION_WITH_SECRET_MARKS ? in.flag() : version == VERSION_WITH_FORMER_CLUSTERS;
         FormerClusters formerClusters = hasFormerClusters ? FormerClusters.readFrom(in) : FormerClusters.NONE;
         RestoreStaging staging = in.flag() ? RestoreStaging.readFrom(in) : null;
         in.end();
@@ -130,6 +136,6 @@ final class StateImageCodec {
     }
 
     private static int readVersion(StateReader in) {
-        return in.version("state", VERSION, VERSION_WITH_SECRET_MARKS);
+        return in.version("state", VERSION, VERSION_WITH_UNEVEN_HISTORY);
     }
 }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -99,7 +98,8 @@ public final class StoreCapacity {
                 .findFirst().orElse(null);
     }
 
-    private static long sizeBytes(String application, PublishedState state) {
+    /** What counts towards {@link StoreLimits#applicationBytes}. */
+    public static long sizeBytes(String application, PublishedState state) {
         return Stream.concat(ConfigTable.below(ParsedName.withProfile(application, ""), state.properties()).values().stream(),
                 InternalNames.in(state.properties()).filter(it -> application.equals(applicationOf(it.name()))))
                 .mapToLong(PublishedState::sizeBytes).sum();
@@ -107,8 +107,8 @@ public final class StoreCapacity {
 
     /** Null for a shared property, and for a token. */
     private static @Nullable String applicationOf(String stored) {
-        String profile = ParsedName.of(InternalNames.propertyOf(stored)).profile();
-        return profile != null && PropertyName.canNameApplication(profile) ? profile : null;
+        String owner = PropertyOwners.of(stored);
+        return owner.equals(PropertyOwners.SHARED) || StoredToken.isStored(stored) ? null : owner;
     }
 
     /** Reserves room for {@code command}, even if there is not enough, until {@link #release}. */
@@ -233,7 +233,7 @@ public final class StoreCapacity {
             Map<String, Long> removed = new HashMap<>(way);
             removed.replaceAll((name, bytes) -> 0L);
             return List.of(way, removed);
-        } else if (state.history().reaches(rollback.toRevision())) {
+        } else if (state.narrowedTo(rollback.prefix()).history().reaches(rollback.toRevision())) {
             written.keySet().forEach(name -> way.put(name, bytesAfter(rollback, state.find(name))));
             for (PropertyChange back : state.back(rollback.toRevision(), rollback.prefix(), Clocks.NOTHING_IS_OVER)) {
                 way.put(back.name(), bytesAfter(rollback, back.after()));

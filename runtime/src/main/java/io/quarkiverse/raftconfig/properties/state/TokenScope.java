@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 public record TokenScope(String application, List<String> profiles, String issuer, boolean readsSharedSecrets) {
 
     /** Follows the application in the idempotency key of a holder. No client can send a key with it. Part of the format. */
-    private static final char KEY_PREFIX_END = '\t';
+    static final char KEY_PREFIX_END = '\t';
     private static final String OWN_SECRETS = "own-secrets";
 
     public TokenScope {

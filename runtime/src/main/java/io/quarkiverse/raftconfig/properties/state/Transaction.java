@@ -19,12 +19,14 @@ import io.quarkiverse.raftconfig.Expectation;
  * @param comment why the change is made; null for none
  * @param idempotencyKey null for none
  * @param expectedRevision of the whole state when it is applied; {@link #ANY_REVISION} for any
+ * @param expectedPrefix if it is not empty, only the names that begin with it must be as they were at the expected revision
  * @param compares the conditions for {@code changes}; empty for none
  * @param changes in order; no name twice
  * @param otherwise the changes if a compare does not hold; in order, no name twice
  */
 public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nullable String idempotencyKey,
-        long expectedRevision, List<Compare> compares, List<Change> changes, List<Change> otherwise) implements StampedCommand {
+        long expectedRevision, String expectedPrefix, List<Compare> compares, List<Change> changes,
+        List<Change> otherwise) implements StampedCommand {
 
     /** Accepts any revision of the whole state. */
     public static final long ANY_REVISION = -1;
@@ -54,7 +56,7 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
     /** Without compares, at any revision of the whole state. */
     public Transaction(Stamp stamp, String by, @Nullable String comment, @Nullable String idempotencyKey,
             List<Change> changes) {
-        this(stamp, by, comment, idempotencyKey, ANY_REVISION, List.of(), changes, List.of());
+        this(stamp, by, comment, idempotencyKey, ANY_REVISION, "", List.of(), changes, List.of());
     }
 
     /** Without a stamp. */
@@ -64,38 +66,44 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
 
     @Override
     public Transaction stamped(Stamp stamp) {
-        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, compares, changes, otherwise);
+        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, compares, changes,
+                otherwise);
     }
 
     @Override
     public Transaction named(String by) {
-        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, compares, changes, otherwise);
+        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, compares, changes,
+                otherwise);
     }
 
     @Override
     public Transaction unnamed() {
         return new Transaction(stamp, "", comment, idempotencyKey == null ? null : StampedCommand.keyAsSent(idempotencyKey),
-                expectedRevision, compares, changes, otherwise);
+                expectedRevision, expectedPrefix, compares, changes, otherwise);
     }
 
     /** The same, with another idempotency key. */
     public Transaction withKey(String idempotencyKey) {
-        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, compares, changes, otherwise);
+        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, compares, changes,
+                otherwise);
     }
 
     /** The same, with another comment. */
     public Transaction commented(@Nullable String comment) {
-        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, compares, changes, otherwise);
+        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, compares, changes,
+                otherwise);
     }
 
     /** The same, with conditions. */
     public Transaction comparing(List<Compare> compares, List<Change> otherwise) {
-        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, compares, changes, otherwise);
+        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, compares, changes,
+                otherwise);
     }
 
     /** The same, with other changes. */
     public Transaction with(List<Change> changes, List<Change> otherwise) {
-        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, compares, changes, otherwise);
+        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, compares, changes,
+                otherwise);
     }
 
     /** The names in both branches that get an encrypted value. */
@@ -120,7 +128,14 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
 
     /** The same, with an expected revision of the whole state. */
     public Transaction expecting(long expectedRevision) {
-        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, compares, changes, otherwise);
+        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, compares, changes,
+                otherwise);
+    }
+
+    /** The same, but its expected revision covers only the names that begin with {@code expectedPrefix}. */
+    public Transaction below(String expectedPrefix) {
+        return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, compares, changes,
+                otherwise);
     }
 
     /** Without values, comment and key. */
@@ -183,6 +198,11 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
 
         public Stamp with(Secrecy newSecrecy) {
             return new Stamp(atMillis, keysMax, keysAgeMillis, history, shownMillis, namesCallers, newSecrecy);
+        }
+
+        /** Whether the cluster is at {@link io.quarkiverse.raftconfig.raft.FeatureLevel#SHARES}, which has the marks too. */
+        boolean hasShares() {
+            return secrecy != Secrecy.UNMARKED;
         }
 
         /** Whether changes show another time than the log's. */

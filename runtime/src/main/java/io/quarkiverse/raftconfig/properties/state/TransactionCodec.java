@@ -45,7 +45,7 @@ public final class TransactionCodec {
     public static Transaction decode(byte[] bytes) {
         return StateReader.read("a transaction", bytes, in -> {
             Stamp stamp = readStamp(in, in.version("transaction", VERSION, VERSION_WITH_SECRECY));
-            return new Transaction(stamp, in.string(), in.nullable(), in.nullable(), in.number() - 1,
+            return new Transaction(stamp, in.string(), in.nullable(), in.nullable(), in.number() - 1, "",
                     in.all(from -> new Compare(from.string(), readExpectation(from))), in.all(TransactionCodec::readChange),
                     in.all(TransactionCodec::readChange));
         });

@@ -81,12 +81,14 @@ public final class TrialOverlay {
     public static boolean isOvertaken(Collection<String> names, long revision, ClientVisibleState now) {
         if (now.revision() <= revision) {
             return false;
-        } else if (!now.reaches(revision)) {
+        }
+        ClientVisibleState own = now.narrowedTo(PropertyOwners.ofAll(names));
+        if (!own.reaches(revision)) {
             return true;
         }
         NavigableSet<String> roots = new TreeSet<>();
         names.forEach(name -> roots.add(ParsedName.of(name).root()));
-        return now.changedAfter(revision).stream().anyMatch(written -> isPart(written, roots));
+        return own.changedAfter(revision).stream().anyMatch(written -> isPart(written, roots));
     }
 
     private static boolean isPart(String written, NavigableSet<String> roots) {

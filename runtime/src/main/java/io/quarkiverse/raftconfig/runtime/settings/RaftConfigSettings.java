@@ -214,7 +214,7 @@ public interface RaftConfigSettings {
 
         /**
          * The most followers that this node serves directly; at most 100,000. It refers all others to those of its followers
-         * that serve.
+         * that serve. If none does, other applications than the one that holds most links get up to a quarter more.
          */
         @WithDefault("1000")
         int max();
@@ -546,7 +546,10 @@ public interface RaftConfigSettings {
         @WithDefault("1M")
         MemorySize transactionSize();
 
-        /** The most watches that may be open on this node at once, by the HTTP API and this application together. */
+        /**
+         * The most watches that may be open on this node at once, by the HTTP API and this application together. So that one
+         * login can't lock out the others, these get up to a quarter more, and administrators another quarter.
+         */
         @WithDefault("1000")
         int watches();
 
@@ -568,6 +571,7 @@ public interface RaftConfigSettings {
     interface Idempotency {
         /**
          * How many idempotency keys are remembered. If all are in use and none has expired, writes with a new key are rejected.
+         * So that one login or application can't lock out the others, these get up to a quarter more.
          * The default allows 250 writes a second, each with its own key. 150,000 keys take up 50 MB of heap if they are UUIDs,
          * and at most 200 MB if they have 255 characters and each write changes 128 properties. The same number limits the
          * sessions in which nodes retry writes without a key: a node needs one session for each write in progress.
@@ -583,7 +587,8 @@ public interface RaftConfigSettings {
     interface History {
         /**
          * How many revisions are kept. Older ones can't be read, compared or rolled back to. Fewer are kept if together they
-         * are larger than `limits.state-size`. The leader's setting applies.
+         * are larger than `limits.state-size`. If the store has several applications, the one that uses most of the history
+         * loses its oldest revision first. The leader's setting applies.
          */
         @WithDefault("1000")
         int revisions();

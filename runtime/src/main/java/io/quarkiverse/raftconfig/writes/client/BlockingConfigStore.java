@@ -69,7 +69,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
 
     @Override
     public List<PropertyChange> diff(long from, long to, String prefix) {
-        return read(ReadOptions.LOCAL.withMinRevision(Math.max(from, to))).diff(from, to, prefix);
+        return read(ReadOptions.LOCAL.withMinRevision(Math.max(from, to))).narrowedTo(prefix).diff(from, to, prefix);
     }
 
     @Override

@@ -179,11 +179,11 @@ public final class ConfigClient {
     }
 
     /** As {@link TokenWriter#create}. */
-    public Uni<TokenWriter.Created> createToken(String application, List<String> profiles, boolean readsSharedSecrets,
+    public Uni<TokenWriter.Created> createToken(String application, List<String> profiles, boolean isByAdmin,
             String by,
             @Nullable String comment,
             Duration timeout) {
-        return uni(() -> new TokenWriter(nodeClient).create(application, profiles, readsSharedSecrets, by, comment, timeout));
+        return uni(() -> new TokenWriter(nodeClient).create(application, profiles, isByAdmin, by, comment, timeout));
     }
 
     /** As {@link TokenWriter#withdraw}. */
@@ -207,8 +207,13 @@ public final class ConfigClient {
      * @throws LimitExceeded if too many watches are open
      * @throws NoLeader if the node is stopping
      */
+    public WatchCursor open(WatchParameters parameters, SharedPermits.Holder holder) {
+        return watches.open(this, parameters, holder);
+    }
+
+    /** As the other method, for the application on this node. */
     public WatchCursor open(WatchParameters parameters) {
-        return watches.open(this, parameters);
+        return open(parameters, SharedPermits.Holder.ANONYMOUS);
     }
 
     public int openWatches() {

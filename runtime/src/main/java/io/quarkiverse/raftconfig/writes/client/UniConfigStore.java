@@ -85,7 +85,7 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
     @Override
     public Uni<List<PropertyChange>> diff(long from, long to, String prefix) {
         return client.readDecrypted(ReadOptions.LOCAL.withMinRevision(Math.max(from, to)))
-                .map(state -> state.diff(from, to, prefix));
+                .map(state -> state.narrowedTo(prefix).diff(from, to, prefix));
     }
 
     @Override

@@ -12,20 +12,26 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 final class WatchRegistry implements NodeListener {
     private final int max;
     private final Set<WatchCursor> open = ConcurrentHashMap.newKeySet();
+    private final SharedPermits permits;
     private boolean ended;
 
     WatchRegistry(int max) {
         this.max = max;
+        this.permits = new SharedPermits(max);
     }
 
-    synchronized WatchCursor open(ConfigClient client, WatchParameters parameters) {
+    synchronized WatchCursor open(ConfigClient client, WatchParameters parameters, SharedPermits.Holder holder) {
         if (ended) {
             throw new NoLeader("this node is stopping: use another one");
-        } else if (open.size() >= max) {
+        } else if (!permits.tryAcquire(holder)) {
             throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, "too many watches are open on this node "
                     + "(at most " + max + ", quarkus.raft-config.limits.watches). Use another node, or retry later");
         }
-        WatchCursor watch = new WatchCursor(client, parameters, open::remove);
+        WatchCursor watch = new WatchCursor(client, parameters, closed -> {
+            if (open.remove(closed)) {
+                permits.release(holder);
+            }
+        });
         open.add(watch);
         return watch;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 
@@ -11,7 +12,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.secrets.Keyring;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 
@@ -33,6 +41,31 @@ class FeedProtocolTest {
         follow(3, null);
         assertThat(frames(3)).containsExactly(new FeedFrame.Refer(List.of("one:1")));
         assertThat(feedProtocol.census().total().followers()).isEqualTo(2);
+    }
+
+    @Test
+    void oneApplicationCanNotHoldAllLinks() {
+        // given a node whose eight links are all held by instances of orders
+        var encryption = new SecretEncryption("", new Keyring(null, List.of()), NameRules.DEFAULTS, Map::of);
+        FeedProtocol full = new FeedProtocol(8, new TestTokens(encryption));
+        ConfigState state = new ConfigState();
+        state.apply(1, CommandCodec.encode(new Transaction("admin", null, null,
+                Company.SCOPES.stream().map(scope -> StoredToken.granting(Company.keyOf(scope), scope)).toList())));
+        state.publish();
+        full.publish(new FeedStatus(CLUSTER, state.published(), now, List.of(), List.of()));
+        for (int link = 1; link <= 8; link++) {
+            assertThat(firstFrame(full, link, Company.SCOPES.get(0))).isInstanceOf(FeedFrame.Alive.class);
+        }
+
+        // then orders gets no more, but billing gets its share of the reserve
+        assertThat(firstFrame(full, 9, Company.SCOPES.get(0))).isInstanceOf(FeedFrame.Refer.class);
+        assertThat(firstFrame(full, 10, Company.SCOPES.get(1))).isInstanceOf(FeedFrame.Alive.class);
+        assertThat(firstFrame(full, 11, Company.SCOPES.get(1))).isInstanceOf(FeedFrame.Refer.class);
+    }
+
+    private @Nullable FeedFrame firstFrame(FeedProtocol source, long link, TokenScope scope) {
+        source.received(now, link, new FeedFrame.Follow(link, null), FollowerIdentity.ofToken(Company.keyOf(scope)));
+        return source.next(now, link);
     }
 
     @Test

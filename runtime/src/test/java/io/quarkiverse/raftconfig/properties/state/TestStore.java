@@ -67,6 +67,17 @@ final class TestStore {
         stamp = stamp.keeping(new HistoryLimits(revisions, Long.MAX_VALUE, Long.MAX_VALUE));
     }
 
+    /** From the next write on, the store is at the feature level at which each application has its share. */
+    TestStore withShares(HistoryLimits limits) {
+        stamp = stamp.keeping(limits).with(Transaction.Secrecy.MARKED);
+        return this;
+    }
+
+    /** The state after a snapshot of it was written and read again. */
+    PublishedState reread() {
+        return Backup.read(Backup.of(published(), "", "", 0).toBytes()).state();
+    }
+
     /** Repairs this state with that of {@code right}. */
     void replaceWith(TestStore right) {
         state.replaceWith(right.state);

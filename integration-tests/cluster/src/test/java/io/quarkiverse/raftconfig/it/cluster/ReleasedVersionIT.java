@@ -53,7 +53,7 @@ class ReleasedVersionIT {
         try (WatchReader watch = WatchReader.start(replicas, 1)) {
             var first = new KeyedWrite("shop.first", "first", replicas.get(0));
 
-            // when each is replaced by this version, and then each by the released one again
+            // when each is replaced by this version, which then makes a trial, and then each by the released one again
             for (Path app : List.of(CURRENT, released)) {
                 String version = app == released ? "released" : "current";
                 try (SteadyWrites writes = SteadyWrites.through(replicas)) {
@@ -62,6 +62,9 @@ class ReleasedVersionIT {
                         restart(replica, app, replicas, writes);
                         first.assertRepeatedAt(replica);
                         eachLeadsOnce(replicas);
+                        if (app == CURRENT) {
+                            Operator.soon().untilAsserted(() -> unable(replica, "Tried through " + replica));
+                        }
                         writes.awaitMore(100);
                         writes.report(replica + " runs the " + version + " version");
                     }

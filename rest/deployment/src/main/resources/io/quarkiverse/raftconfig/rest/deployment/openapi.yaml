@@ -93,7 +93,7 @@ paths:
       summary: Set and remove several properties
       description: >-
         A merge patch (RFC 7396): a string sets a property, `null` removes it. All changes are made as one revision, or none is. With
-        `If-Match`, only if the store is at that revision.
+        `If-Match`, only if the store is at that revision; with `application`, only if that application has not changed since.
       parameters:
         - $ref: '#/components/parameters/RaftConfigOfApplication'
         - $ref: '#/components/parameters/RaftConfigSecret'
@@ -1011,7 +1011,7 @@ paths:
           required: true
           description: >-
             The ETag of the `GET /properties` or `GET /export` that the file is based on; or `*` for any state, but not together with
-            `Idempotency-Key`.
+            `Idempotency-Key`. With `application` or `prefix`, only later changes of those names conflict with the import.
           schema: {type: string, examples: ['"42"']}
         - name: format
           in: query
@@ -2263,7 +2263,9 @@ components:
     RaftConfigStoreSeen:
       name: If-Match
       in: header
-      description: The ETag of `GET /properties`, or `*`.
+      description: >-
+        The ETag of `GET /properties`, or `*`. If the request has an application or a prefix, only later changes of those names
+        conflict with it.
       schema: {type: string, examples: ['"42"']}
     RaftConfigIdempotencyKey:
       name: Idempotency-Key
@@ -2581,7 +2583,7 @@ components:
             name: {type: string, description: 'The property name in that source, including a profile.'}
     RaftConfigApplications:
       type: object
-      required: [revision, applications, unknown, sharedToken, missingMembers, failedStarts, notRunning, invalidTokens]
+      required: [revision, applications, unknown, sharedToken, missingMembers, failedStarts, notRunning, invalidTokens, sizes]
       properties:
         revision: {type: integer, format: int64, description: Of this member.}
         applications:
@@ -2617,6 +2619,17 @@ components:
             The applications that have stored properties, but no running instance. Each profile counts as an application, except
             `prod`, `dev`, `test`, and the profiles of tokens, of running instances and of `rights.applications.profiles`.
           items: {type: string}
+        sizes:
+          type: array
+          description: How much room each application with properties uses in the store.
+          items:
+            type: object
+            required: [application, bytes, bytesMax, nearlyFull]
+            properties:
+              application: {type: string}
+              bytes: {type: integer, format: int64, description: "Its properties, with their plans and proposals."}
+              bytesMax: {type: [integer, 'null'], format: int64, description: "The setting `limits.application-size`; null without it."}
+              nearlyFull: {type: boolean, description: Whether it uses more than 90 % of that.}
         invalidTokens:
           type: array
           description: The tokens with which no instance can connect, because this member lacks the `peer.secret` from which they were made.
@@ -3339,7 +3352,7 @@ components:
       required: [revision, oldestRevision, revisions]
       properties:
         revision: {type: integer, format: int64, description: The newest revision.}
-        oldestRevision: {type: integer, format: int64, description: The oldest revision that is kept.}
+        oldestRevision: {type: integer, format: int64, description: From this revision on the history has all changes of the names that were asked for.}
         revisions: {type: array, items: {$ref: '#/components/schemas/RaftConfigRevisionMade'}}
         tried: {$ref: '#/components/schemas/RaftConfigTried'}
         next: {type: string, description: Send this as `after` to get the next page; missing on the last page.}
@@ -3364,7 +3377,7 @@ components:
       properties:
         name: {type: string}
         revision: {type: integer, format: int64, description: The newest revision.}
-        oldestRevision: {type: integer, format: int64, description: The oldest revision that is kept.}
+        oldestRevision: {type: integer, format: int64, description: From this revision on the history has all changes of the names that were asked for.}
         proposal: {type: integer, format: int64, description: 'The newest proposal that would change it, otherwise missing.'}
         planned: {$ref: '#/components/schemas/RaftConfigPlanned'}
         revisions: {type: array, items: {$ref: '#/components/schemas/RaftConfigPropertyRevision'}}
@@ -3847,6 +3860,7 @@ components:
         | `secret-withheld` | `applications` | The tokens of these applications exclude the shared secret. |
         | `secret-uncovered` | `name` | After the removal, the application would need the shared secret `name`, which its token excludes. |
         | `secret-unreadable` | `key`, `applications` | These applications lack the key with the id `key`. |
+        | `secret-reader-silent` | `applications` | These applications could not read the secret, and have not answered whether they use it. |
         | `no-such-token` | `application`, `id` | The application has no token with this `id`. |
         | `trial-required` | `setting` | The property must be tried first. |
         | `trial-required-later` | `setting` | The property must be tried first, but the change begins later. |
@@ -3909,7 +3923,7 @@ components:
         value-has-expression, not-unicode, value-too-large, limit-exceeded, flag-type-changed, same-flag, required-to-start,
         group-incomplete, prevents-start, same-setting, rejected-by-application, rejected-by-member, unchecked, must-be-secret,
         secret-compared, secret-exists, secret-rolled-back, secret-needs-key, key-unavailable, secret-withheld, secret-uncovered,
-        secret-unreadable, no-such-token, trial-required, trial-required-later, trial-needs-restart, trial-objected, trial-unjudged,
+        secret-unreadable, secret-reader-silent, no-such-token, trial-required, trial-required-later, trial-needs-restart, trial-objected, trial-unjudged,
         needs-trial, comment-required, approval-with-compare, approval-unavailable, own-proposal, proposal-outdated, invalid-time,
         end-planned, idempotency-key-reused, partly-importable, import-needs-revision, too-many-removals, drift, file-syntax, file-encoding,
         file-empty, file-is-flagd, file-looks-like-yaml, file-looks-like-env, file-has-other-object,

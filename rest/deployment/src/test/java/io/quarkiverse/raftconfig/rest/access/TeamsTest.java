@@ -74,7 +74,7 @@ class TeamsTest {
             POST import                           x=2                                           200 403 403  403 403 403  200 403 403  200 403 403
             HEAD watch                            -                                             200 403 403  200 200 403  200 200 403  200 200 403
             GET nodes/a/effective                 -                                             200 403 403  200 403 403  200 403 403  200 403 403
-            GET spring/app/{application}          -                                             403 403 403  403 403 403  403 403 403  403 403 403
+            GET spring/app/{application}          -                                             403 403 403  200 200 403  200 200 403  200 200 403
             GET applications/{application}/schema  -                                            404 403 403  404 403 403  404 403 403  404 403 403
             GET applications/{application}/effective  -                                         404 403 403  404 403 403  404 403 403  404 403 403
             GET applications/{application}/tokens  -                                            403 403 403  403 403 403  403 403 403  200 403 403

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest.access;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Problem;
@@ -17,6 +19,7 @@ import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.writes.AuditLog;
 import io.quarkiverse.raftconfig.writes.CallerName;
 import io.quarkiverse.raftconfig.writes.WriteRights;
+import io.quarkiverse.raftconfig.writes.client.SharedPermits;
 import io.quarkus.security.identity.SecurityIdentity;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
@@ -58,6 +61,21 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
 
     public void attachTo(RoutingContext request) {
         request.put(KEY, this);
+    }
+
+    /**
+     * Whose share a request for the names with this prefix uses: that of the login, and that of their application. Without
+     * one, it is the application of the caller's team, if there is only one.
+     */
+    public SharedPermits.Holder holderFor(String prefix) {
+        String owner = PropertyOwners.below(prefix);
+        Set<String> applications = owner == null || owner.equals(PropertyOwners.SHARED)
+                ? rights.applications().byName().keySet()
+                : Set.of(owner);
+        boolean isAdmin = rights.have(Right.ADMIN);
+        // An administrator must get through when the application has used up its share.
+        return new SharedPermits.Holder(isAdmin || applications.size() != 1 ? Set.of(name)
+                : Set.copyOf(List.of(name, ParsedName.withProfile(applications.iterator().next(), ""))), isAdmin);
     }
 
     /** Requires a right for at least one name. */

@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.rest.applications;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -13,14 +12,16 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
+import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
@@ -31,7 +32,10 @@ import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.smallrye.mutiny.Uni;
 
 /** Lists the running applications, and those that don't run or can't start. */
-public record ApplicationList(Node node, ApplicationTokens tokens) {
+public record ApplicationList(Node node, ApplicationTokens tokens, StoreLimits limits) {
+
+    /** As the alert for a store that is nearly full. */
+    private static final double NEARLY_FULL = 0.9;
 
     public Uni<ResponseBuilder> read(ApiCall call) {
         Caller caller = Caller.of(call);
@@ -47,8 +51,21 @@ public record ApplicationList(Node node, ApplicationTokens tokens) {
             ArrayNode invalid = view.putArray("invalidTokens");
             state.tokens().stream().filter(it -> !tokens.isValid(it) && maySee(caller, it.scope().application()))
                     .forEach(it -> invalid.addObject().put("id", it.id()).put("application", it.scope().application()));
+            addSizes(view.putArray("sizes"), caller);
             return Responses.ok(view);
         });
+    }
+
+    private void addSizes(ArrayNode list, Caller caller) {
+        PublishedState state = node.state();
+        long max = limits.applicationBytes();
+        PropertyOwners.applicationsIn(state.visible().table().properties()).filter(it -> maySee(caller, it))
+                .forEach(application -> {
+                    long bytes = StoreCapacity.sizeBytes(application, state);
+                    list.addObject().put("application", application).put("bytes", bytes)
+                            .put("bytesMax", max == StoreLimits.UNLIMITED ? null : Long.valueOf(max))
+                            .put("nearlyFull", bytes > max * NEARLY_FULL);
+                });
     }
 
     private void addFailedStarts(ArrayNode list, Caller caller) {
@@ -62,15 +79,8 @@ public record ApplicationList(Node node, ApplicationTokens tokens) {
         Set<String> others = new HashSet<>(tokens.settings().profilesOfOwners());
         state.tokens().forEach(it -> it.scope().profiles().stream().filter(profile -> !profile.equals(it.scope().application()))
                 .forEach(others::add));
-        return profilesIn(state.table().properties()).filter(profile -> !PropertyName.isStandardProfile(profile)
-                && !others.contains(profile) && running.stream().noneMatch(build -> build.has(profile)));
-    }
-
-    /** Looks at one name of each profile. A slash follows the dot in the order of characters. */
-    private static Stream<String> profilesIn(NavigableMap<String, Property> properties) {
-        return Stream.iterate(properties.ceilingKey("%"), name -> name != null && name.startsWith("%"),
-                name -> properties.ceilingKey(name.substring(0, name.indexOf('.')) + '/'))
-                .flatMap(name -> Stream.ofNullable(ParsedName.of(name).profile()));
+        return PropertyOwners.applicationsIn(state.table().properties())
+                .filter(profile -> !others.contains(profile) && running.stream().noneMatch(build -> build.has(profile)));
     }
 
     private static boolean maySee(Caller caller, String application) {

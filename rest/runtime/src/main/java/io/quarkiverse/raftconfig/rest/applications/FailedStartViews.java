@@ -13,6 +13,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.FailedStarts;
 import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.Json;
@@ -41,7 +42,12 @@ record FailedStartViews(ClientVisibleState state, Rights rights) {
 
     /** Names that are protected on this node count too, because the application may have opened them. */
     private Map<String, Revision> differingFrom(long revision, ApplicationBuild build) {
-        return state.differingFrom(revision, name -> build.mayRead(ParsedName.of(name).profile()));
+        return stateFor(build).differingFrom(revision, name -> build.mayRead(ParsedName.of(name).profile()));
+    }
+
+    /** A build whose profiles are unknown may read all names. */
+    private ClientVisibleState stateFor(ApplicationBuild build) {
+        return build.profiles().isEmpty() ? state : state.narrowedTo(PropertyOwners.readWith(build.profiles().stream()));
     }
 
     private void addChanges(ObjectNode view, InstanceStart good) {
@@ -50,7 +56,7 @@ record FailedStartViews(ClientVisibleState state, Rights rights) {
         ArrayNode changes = view.putArray("changes");
         shown.forEach(it -> changes.addObject().put("name", it.getKey()).put("revision", it.getValue().revision())
                 .put("by", it.getValue().by()).put("at", it.getValue().at().toString()));
-        boolean isInHistory = good.revision() <= state.revision() && state.reaches(good.revision());
+        boolean isInHistory = good.revision() <= state.revision() && stateFor(good.build()).reaches(good.revision());
         view.put("complete", isInHistory && shown.size() == all.size());
         ArrayNode prefixes = view.putArray("rollbackPrefixes");
         if (isInHistory) {

@@ -40,7 +40,8 @@ final class HttpHints {
             case SECRET_ROLLED_BACK -> "Send the ETag of GET /properties as If-Match, or If-Match: *";
             case SECRET_WITHHELD -> "To store it as a secret, add secret=true. An administrator can go on anyway, with "
                     + "unreadable=accept";
-            case SECRET_UNCOVERED, SECRET_UNREADABLE -> "An administrator can go on anyway, with unreadable=accept";
+            case SECRET_UNCOVERED, SECRET_UNREADABLE, SECRET_READER_SILENT ->
+                "An administrator can go on anyway, with unreadable=accept";
             case TRIAL_REQUIRED -> "Add trial=20s to the request. An administrator can write it at once with trial=none and a "
                     + "comment";
             case TRIAL_REQUIRED_LATER ->

@@ -3,7 +3,6 @@ package io.quarkiverse.raftconfig.rest.http;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -12,6 +11,7 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.rest.compat.HttpInternals;
+import io.quarkiverse.raftconfig.writes.client.SharedPermits;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Context;
@@ -29,7 +29,7 @@ final class LargeResponseSender {
     private static final int AT_ONCE = 2;
     private static final int PART_BYTES = 64 << 10;
 
-    private final Semaphore permits = new Semaphore(AT_ONCE);
+    private final SharedPermits permits = new SharedPermits(AT_ONCE);
     private final Function<ResponseBuilder, Response> withHeaders;
     private final StreamIntervals intervals;
 
@@ -39,17 +39,17 @@ final class LargeResponseSender {
     }
 
     /** Sends a body of bytes. Completes when it is sent; Quarkus REST then ends the response. Fails if nothing was sent. */
-    Uni<ResponseBuilder> send(RoutingContext request, Supplier<ResponseBuilder> response) {
+    Uni<ResponseBuilder> send(RoutingContext request, SharedPermits.Holder holder, Supplier<ResponseBuilder> response) {
         Context context = request.vertx().getOrCreateContext();
         return Uni.createFrom().deferred(() -> {
-            if (!permits.tryAcquire()) {
+            if (!permits.tryAcquire(holder)) {
                 throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS,
                         "This node already sends " + AT_ONCE + " large responses, the maximum. Retry later");
             }
             // A client that disconnects cancels this. Memoizing keeps the permit until the response in memory is complete.
             return Uni.createFrom().item(response).runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
                     .emitOn(task -> context.runOnContext(on -> task.run())).flatMap(made -> write(request, made))
-                    .onTermination().invoke(() -> permits.release()).memoize().indefinitely();
+                    .onTermination().invoke(() -> permits.release(holder)).memoize().indefinitely();
         });
     }
 

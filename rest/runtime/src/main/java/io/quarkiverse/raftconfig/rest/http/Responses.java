@@ -17,9 +17,9 @@ import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.writes.ResultDelivery;
+import io.quarkiverse.raftconfig.writes.client.SharedPermits;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
-import io.vertx.ext.web.RoutingContext;
 
 /** Builds responses with the headers that they all have. */
 @Singleton
@@ -49,8 +49,14 @@ public final class Responses {
      * For a response with bytes that may be as large as the store: only a few are sent at a time. It is made on a worker
      * thread.
      */
-    public Uni<ResponseBuilder> large(RoutingContext request, Supplier<ResponseBuilder> response) {
-        return large.send(request, response);
+    public Uni<ResponseBuilder> large(ApiCall call, SharedPermits.Holder holder, Supplier<ResponseBuilder> response) {
+        return large.send(call.context(), holder, response);
+    }
+
+    /** As {@link #large} if it has more than a page may have. A smaller one is made on this thread, and has no limit. */
+    public Uni<ResponseBuilder> ofSize(long bytes, ApiCall call, SharedPermits.Holder holder,
+            Supplier<ResponseBuilder> response) {
+        return bytes > PropertyViews.PAGE_BYTES ? large(call, holder, response) : Uni.createFrom().item(response);
     }
 
     /** Callers without the right must not learn anything about the cluster, so these responses lack its headers. */

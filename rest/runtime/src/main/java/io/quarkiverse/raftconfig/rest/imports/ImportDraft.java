@@ -129,7 +129,9 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
     Write write() {
         WriteRequest request = file.request();
         List<Change> all = Stream.concat(diff.changes().stream(), confirmed.stream()).toList();
-        return request.write(ImportWrite.KIND, request.transaction(comment, all).expecting(before.revision()))
+        return request
+                .write(ImportWrite.KIND,
+                        request.transaction(comment, all).expecting(before.revision()).below(file.options().prefix()))
                 .withImportSafeguards(file.options().safeguards().withOverrides(overrides));
     }
 

@@ -131,14 +131,18 @@ public final class PropertyFiles {
         MediaTypes.accepted(call.headers(), format.type());
         // With the parameter, each format has a URL of its own.
         int representation = named == null || (isOfFlags && format == FileFormat.YAML) ? format.representation() : 0;
-        return client.read(options).flatMap(state -> responses.large(call.context(), () -> {
+        return client.read(options).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(whole -> {
+            ClientVisibleState state = whole.narrowedTo(prefix);
             ConfigTable table = state.permanentAt(PropertyReads.at(revision, state).revision());
             List<Property> properties = exported(table, application, selection.prefix(), selection::has);
             Predicate<String> isSecret = secretsIn(table, application);
-            String text = isOfFlags ? FlagdFile.of(properties, isSecret).write(format) : format.write(properties, isSecret);
-            return Response.ok(text.getBytes(StandardCharsets.UTF_8), format.type().withCharset("UTF-8")).header("ETag",
-                    ETags.of(table.revision(), representation));
-        }));
+            long size = properties.stream().mapToLong(it -> PropertyViews.sizeBytes(it, names)).sum();
+            return responses.ofSize(size, call, Caller.of(call).holderFor(prefix), () -> {
+                String text = isOfFlags ? FlagdFile.of(properties, isSecret).write(format) : format.write(properties, isSecret);
+                return Response.ok(text.getBytes(StandardCharsets.UTF_8), format.type().withCharset("UTF-8")).header("ETag",
+                        ETags.of(table.revision(), representation));
+            });
+        });
     }
 
     /** The parameter {@code prefix}. A flagd file has only flags. */
@@ -282,7 +286,8 @@ public final class PropertyFiles {
     }
 
     /**
-     * Computes the changes from the current state, and writes them only if the state is still the same. Otherwise an import
+     * Computes the changes from the current state, and writes them only if the names below its prefix are still the same.
+     * Otherwise an import
      * with {@code If-Match: *} is computed again. It can't be made twice, because an attempt that fails with
      * {@link RevisionMismatch} has changed nothing.
      */
@@ -290,7 +295,8 @@ public final class PropertyFiles {
         WriteRequest request = file.request();
         Uni<ResponseBuilder> attempt = Uni.createFrom()
                 .deferred(() -> client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())))
-                .plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(state -> write(file, request, state));
+                .plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()))
+                .flatMap(state -> write(file, request, state.narrowedTo(file.options().prefix())));
         return !request.matchesAnyRevision() || request.trial() != null ? attempt
                 : attempt.onFailure(RevisionMismatch.class).retry().until(mismatch -> !request.timeout().isOver())
                         .onFailure(RevisionMismatch.class)
@@ -352,12 +358,12 @@ public final class PropertyFiles {
 
     /**
      * Handles an import whose base revision is no longer in the history. It can only succeed as the repetition of an import
-     * that the next revision has made with the same key.
+     * that was made with the same key.
      */
     private Uni<ResponseBuilder> repeated(Import file, WriteRequest request, ClientVisibleState state) {
-        long done = request.matchedRevision() + 1;
-        if (!client.writer().hasMadeNextRevision(
-                request.write(ImportWrite.KIND, request.transaction(null, List.of()).expecting(request.matchedRevision())))) {
+        long done = client.writer().revisionMadeBy(request.write(ImportWrite.KIND,
+                request.transaction(null, List.of()).expecting(request.matchedRevision()).below(file.options().prefix())));
+        if (done == 0) {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }
         ImportDraft draft = ImportDraft.ofWholeFile(file, new ConfigTable(done, Collections.emptyNavigableMap()),

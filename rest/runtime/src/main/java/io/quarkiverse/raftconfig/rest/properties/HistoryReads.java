@@ -55,7 +55,7 @@ public final class HistoryReads {
         call.checks().name("name", name);
         int limit = call.limit();
         PageCursor cursor = call.cursor();
-        return client.read(call.readOptions()).map(state -> {
+        return read(call, name).map(state -> {
             List<Revision> revisions = state.historyOf(name);
             PlannedChange planned = state.planOf(name);
             Optional<Proposal> proposal = state.proposals().stream().filter(it -> it.names().contains(name)).findFirst();
@@ -82,9 +82,10 @@ public final class HistoryReads {
         String by = Objects.requireNonNullElse(call.get("by"), "").toLowerCase(Locale.ROOT);
         Instant since = time(call, "since", Instant.MIN);
         Instant until = time(call, "until", Instant.MAX);
-        return client.read(call.readOptions()).map(state -> {
+        return read(call, prefix).map(state -> {
             ObjectNode view = Json.object();
-            Stream<Entry> revisions = before(cursor, state.newestFirst())
+            Stream<Entry> revisions = before(cursor,
+                    state.newestFirst().takeWhile(it -> it.revision() >= state.oldestRevision()))
                     .filter(it -> it.by().toLowerCase(Locale.ROOT).contains(by))
                     .filter(it -> !it.at().isBefore(since) && it.at().isBefore(until))
                     .map(it -> Entry.of(it, selection, caller.rights(), state))
@@ -92,6 +93,11 @@ public final class HistoryReads {
             fill(view, state, revisions, limit, entry -> view(entry, state));
             return Responses.ok(view);
         });
+    }
+
+    /** With the history of the application that the names with this prefix belong to. */
+    private Uni<ClientVisibleState> read(ApiCall call, String prefix) {
+        return client.read(call.readOptions()).map(state -> state.narrowedTo(prefix));
     }
 
     private static Instant time(ApiCall call, String name, Instant otherwise) {
@@ -104,13 +110,14 @@ public final class HistoryReads {
         Caller caller = Caller.of(call);
         PropertySelection selection = caller.select(call.storedPrefix());
         Long revision = call.checks().revision("revision", number);
-        return client.read(call.readOptions()).map(state -> {
+        return read(call, selection.prefix()).map(state -> {
             Revision found = state.findRevision(Objects.requireNonNull(revision));
-            if (found == null) {
+            if (found == null && (revision == 0 || revision > state.revision() || client.scope() != null)) {
                 throw noSuchRevision(revision, state);
             }
-            Entry entry = Entry.of(found, selection, caller.rights(), state);
-            if (!entry.isIn(selection)) {
+            // The history may have dropped the revision of another application.
+            Entry entry = found == null ? null : Entry.of(found, selection, caller.rights(), state);
+            if (entry == null || !entry.isIn(selection)) {
                 throw Problem.notFound("Revision " + revision + " has changed none of the properties that you asked for");
             }
             return Responses.ok(view(entry, state));
@@ -124,7 +131,7 @@ public final class HistoryReads {
         if (call.get("from") == null) {
             call.checks().addViolation("from", "is required: the first revision");
         }
-        return client.read(call.readOptions()).flatMap(state -> {
+        return read(call, selection.prefix()).flatMap(state -> {
             long from = Objects.requireNonNull(first);
             long to = second == null ? state.revision() : second;
             if (Math.max(from, to) > state.revision()) {
@@ -132,9 +139,9 @@ public final class HistoryReads {
             }
             List<PropertyChange> changes = state.diff(from, to, selection.prefix(), names::isSecret).stream()
                     .filter(it -> selection.has(it.name())).toList();
-            return PropertyViews.sizeBytes(changes, names) > PropertyViews.PAGE_BYTES
-                    ? responses.large(call.context(), () -> difference(from, to, changes))
-                    : Uni.createFrom().item(difference(from, to, changes));
+            return responses.ofSize(PropertyViews.sizeBytes(changes, names), call,
+                    Caller.of(call).holderFor(selection.prefix()),
+                    () -> difference(from, to, changes));
         });
     }
 

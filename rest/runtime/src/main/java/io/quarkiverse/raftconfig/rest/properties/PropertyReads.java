@@ -52,9 +52,9 @@ public final class PropertyReads {
         PropertySelection selection = Caller.of(call).select(prefix);
         ReadOptions options = call.readOptions();
         // The cursor may be from another node, and this one may not have its revision yet.
-        Uni<ConfigTable> table = cursor == null ? client.read(options).map(state -> at(revision, state))
+        Uni<ConfigTable> table = cursor == null ? client.read(options).map(state -> at(revision, state.narrowedTo(prefix)))
                 : client.read(ReadOptions.LOCAL.withMinRevision(cursor.revision()).withTimeout(options.timeout()))
-                        .map(state -> state.at(cursor.revision()));
+                        .map(state -> state.narrowedTo(prefix).at(cursor.revision()));
         return table.map(it -> page(call, selection, limit, cursor, it));
     }
 
@@ -63,7 +63,8 @@ public final class PropertyReads {
         MediaType type = MediaTypes.accepted(call.headers(), MediaTypes.JSON, MediaTypes.TEXT);
         call.checks().name("name", name);
         Long revision = call.revision("revision");
-        return client.read(call.readOptions()).map(state -> found(name, at(revision, state), type, call.headers()));
+        return client.read(call.readOptions())
+                .map(state -> found(name, at(revision, state.narrowedTo(name)), type, call.headers()));
     }
 
     /** @param named null for the newest revision */

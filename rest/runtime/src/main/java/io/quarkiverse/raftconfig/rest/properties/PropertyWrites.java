@@ -86,8 +86,9 @@ public final class PropertyWrites {
         Json.readObject(call.body()).properties().forEach(field -> body.set(stored.apply(field.getKey()), field.getValue()));
         Caller.of(call).require(Right.WRITE, body.properties().stream().map(Map.Entry::getKey).toList());
         List<Change> changes = changes(body, call.checks());
+        String prefix = stored.apply("");
         call.throwIfInvalid();
-        return write(request, transaction(request, null, changes).expecting(request.matchedRevision()),
+        return write(request, transaction(request, null, changes).expecting(request.matchedRevision()).below(prefix),
                 completed -> writeResponses.changed(request, completed, Json.object()));
     }
 
@@ -96,13 +97,14 @@ public final class PropertyWrites {
         ObjectNode json = call.json();
         WriteRequest request = WriteRequest.of(call, WriteRequest.TRANSACTION);
         request.rejectIfNoneMatch(call.checks());
-        TransactionBody body = TransactionBody.of(json, call.storedNames(), call.checks());
+        UnaryOperator<String> stored = call.storedNames();
+        TransactionBody body = TransactionBody.of(json, stored, call.checks());
         Caller.of(call).require(Right.READ, body.compare().stream().map(Compare::name).toList());
         Caller.of(call).require(Right.WRITE,
                 Stream.concat(body.success().stream(), body.failure().stream()).map(Change::name).toList());
         call.throwIfInvalid();
         Transaction transaction = transaction(request, body.comment(), body.success())
-                .comparing(body.compare(), body.failure()).expecting(request.matchedRevision());
+                .comparing(body.compare(), body.failure()).expecting(request.matchedRevision()).below(stored.apply(""));
         return write(request, transaction, completed -> writeResponses.changed(request, completed,
                 Json.object().put("succeeded", completed.applied().succeeded())));
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
@@ -39,9 +40,11 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.ApprovalWrite;
 import io.quarkiverse.raftconfig.writes.AuditLog;
 import io.quarkiverse.raftconfig.writes.EndProposalWrite;
+import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Lists the changes that wait for approval, and handles the requests that approve, reject or withdraw them. */
 public final class ProposalOperations {
@@ -73,17 +76,24 @@ public final class ProposalOperations {
     public Uni<ResponseBuilder> list(ApiCall call) {
         Rights rights = Caller.of(call).rights();
         String prefix = call.storedPrefix();
-        return client.read(call.readOptions()).flatMap(state -> responses.large(call.context(), () -> {
-            ObjectNode view = Json.object().put("revision", state.revision());
-            ArrayNode list = view.putArray("proposals");
-            state.proposals().stream().filter(it -> isReadable(it, rights) && it.isBelow(prefix))
-                    .forEach(it -> list.add(withFailedTrial(PropertyViews.proposal(it, state, names), it.revision())));
-            ArrayNode ended = view.putArray("ended");
-            state.endedProposals().filter(it -> isReadable(it.proposal(), rights) && it.proposal().isBelow(prefix))
-                    .map(ProposalOperations::ended)
-                    .flatMap(Optional::stream).limit(ENDED_MAX).forEach(ended::add);
-            return Responses.ok(view);
-        }));
+        Predicate<Proposal> isShown = it -> isReadable(it, rights) && it.isBelow(prefix);
+        return client.read(call.readOptions()).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(state -> {
+            List<Proposal> open = state.proposals().stream().filter(isShown).toList();
+            long size = open.stream().mapToLong(it -> sizeBytes(it, state)).sum();
+            return responses.ofSize(size, call, Caller.of(call).holderFor(prefix), () -> {
+                ObjectNode view = Json.object().put("revision", state.revision());
+                ArrayNode list = view.putArray("proposals");
+                open.forEach(it -> list.add(withFailedTrial(PropertyViews.proposal(it, state, names), it.revision())));
+                ArrayNode ended = view.putArray("ended");
+                state.narrowedTo(prefix).endedProposals().filter(it -> isShown.test(it.proposal()))
+                        .map(ProposalOperations::ended).flatMap(Optional::stream).limit(ENDED_MAX).forEach(ended::add);
+                return Responses.ok(view);
+            });
+        });
+    }
+
+    private long sizeBytes(Proposal proposal, ClientVisibleState state) {
+        return PropertyViews.sizeBytes(state.differenceOf(proposal).changes(), names);
     }
 
     private static Optional<ObjectNode> ended(Proposal.Ended ended) {
@@ -127,7 +137,7 @@ public final class ProposalOperations {
         return client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())).flatMap(state -> {
             Proposal proposal = approvable(number, prefix, caller, state);
             Transaction approval = request.transaction(comment(proposal), List.of())
-                    .expecting(request.matchedRevision());
+                    .expecting(request.matchedRevision()).below(prefix);
             String lasts = proposal.options().trial();
             TrialReport trial = lasts == null ? null
                     : new TrialReport(Objects.requireNonNull(RequestTimeout.duration(lasts)), leaveOut, acceptsUnjudged,
@@ -147,7 +157,7 @@ public final class ProposalOperations {
     /** The proposal that the caller may approve. After its end, this only matters for a repeated request. */
     private Proposal approvable(long revision, String prefix, Caller caller, ClientVisibleState state) {
         Proposal proposal = state.proposal(revision);
-        Proposal made = proposal == null ? state.proposalMadeAt(revision) : proposal;
+        Proposal made = proposal == null ? state.narrowedTo(prefix).proposalMadeAt(revision) : proposal;
         if (made == null) {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }

@@ -55,7 +55,8 @@ public final class RollbackOperations {
         long toRevision = body.path("toRevision").longValue();
         Transaction transaction = request.transaction(
                 request.commentOrDefault(request.commentOr(comment), RollbackWrite.defaultComment(toRevision)), List.of());
-        Write write = request.write(new RollbackWrite(toRevision, prefix), transaction.expecting(request.matchedRevision()));
+        Write write = request.write(new RollbackWrite(toRevision, prefix),
+                transaction.expecting(request.matchedRevision()).below(prefix));
         // The response may be as large as an import.
         return client.write(write).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()))
                 .flatMap(completed -> completed.proposal() == null

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest.spring;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -59,10 +60,10 @@ record PropertySources(String application, List<String> profiles, List<String> l
      * The labels below which {@code table} has nothing. All profiles count, because Spring first asks without its own. A label
      * must end where a segment does, or {@code maintenance.open} would make {@code main} a label.
      */
-    List<String> unknownLabels(ConfigTable table) {
+    List<String> unknownLabels(ConfigTable table, Predicate<String> isVisible) {
         return labels.stream()
                 .filter(label -> Stream.of(label, "%").flatMap(it -> table.below(it).properties().keySet().stream())
-                        .noneMatch(name -> ParsedName.isBelow(label, ParsedName.of(name).withoutProfile())))
+                        .filter(isVisible).noneMatch(name -> ParsedName.isBelow(label, ParsedName.of(name).withoutProfile())))
                 .toList();
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -22,6 +23,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
@@ -77,26 +79,28 @@ public final class SpringReads {
         if (sources.labels().size() > LABELS_MAX) {
             throw Problem.invalid("label", "must have at most " + LABELS_MAX + " prefixes");
         }
-        sources.prefixes().forEach(Caller.of(call)::requireReadBelow);
+        List<PropertySelection> selections = sources.prefixes().stream().map(Caller.of(call)::select).toList();
         MediaType type = MediaTypes.accepted(call.headers(), MediaTypes.JSON, SPRING);
         if (sources.labels().stream().anyMatch(it -> it.startsWith("%"))) {
             call.checks().addViolation("label", "must be the beginning of a name without its profile");
         }
         call.throwIfInvalid();
+        // A team must not learn which labels other applications have.
+        Predicate<String> isVisible = selections.stream().anyMatch(PropertySelection::isFiltered) ? Caller.of(call)::mayRead
+                : name -> true;
         ClientDialect dialect = type.equals(SPRING) ? ClientDialect.SPRING : ClientDialect.QUARKUS;
         Uni<ClientVisibleState> read = address == Address.CURRENT ? client.read(confirmed) : newest();
         return read.plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(state -> {
-            List<String> unknown = address == Address.LENIENT ? List.of() : sources.unknownLabels(state.table());
+            List<String> unknown = address == Address.LENIENT ? List.of() : sources.unknownLabels(state.table(), isVisible);
             if (!unknown.isEmpty()) {
                 throw Problem.notFound("There are no properties below \"" + PropertyName.shortened(unknown, it -> it)
                         + "\". A label is the beginning of names, such as orders., and not a branch");
             }
-            ConfigTable shown = shown(state.table(), sources.prefixes());
+            ConfigTable shown = shown(state.table(), sources.prefixes(), isVisible);
             Supplier<ResponseBuilder> response = () -> Response
                     .ok(Json.bytes(sources.view(shown, dialect, address == Address.LENIENT)), type);
             long size = shown.properties().values().stream().mapToLong(it -> it.name().length() + it.value().length()).sum();
-            return size > PropertyViews.PAGE_BYTES ? responses.large(call.context(), response)
-                    : Uni.createFrom().item(response);
+            return responses.ofSize(size, call, Caller.of(call).holderFor(""), response);
         });
     }
 
@@ -108,13 +112,14 @@ public final class SpringReads {
     }
 
     /** Without secrets, and with one form of each list: clients that get both may choose the former one. */
-    private ConfigTable shown(ConfigTable table, List<String> prefixes) {
+    private ConfigTable shown(ConfigTable table, List<String> prefixes, Predicate<String> isVisible) {
         NavigableMap<String, Property> shown = new TreeMap<>();
         for (String prefix : prefixes) {
             shown.putAll(table.below(prefix).properties());
             // The prefix may be within a map that was written as one value later.
             ParsedName.of(prefix).beginnings().forEach(name -> table.get(name).ifPresent(it -> shown.put(name, it)));
         }
+        shown.keySet().removeIf(isVisible.negate());
         overrideResolver.inFormerForm(shown).forEach(shown::remove);
         Set<String> lists = new HashSet<>();
         shown.keySet().forEach(name -> lists.addAll(ParsedName.of(name).listsAround()));

@@ -10,6 +10,7 @@ import { failedStarts } from './failed-starts.js';
 import { newApplication } from './setup-page.js';
 
 /** @typedef {import('../model/applications.js').Application} Application */
+/** @typedef {import('../model/applications.js').Size} Size */
 
 const PLANS_MAX = 10;
 
@@ -78,6 +79,7 @@ export class OverviewPage extends Part {
             !failsToStart && builds.some((build) => build.restartPending.instances) ? t('state.restart') : '',
             builds.some((build) => build.startupValues) ? t('state.startupValues') : '',
             builds.some((build) => build.warnings) ? t('state.warnings') : '',
+            this.app.applications.sizeOf(name)?.nearlyFull ? t('state.nearlyFull') : '',
             lowestRevision < this.app.applications.settledRevision ? t('state.behind', { revision: lowestRevision }) : '',
         ].filter(Boolean);
     }
@@ -95,7 +97,7 @@ export class OverviewPage extends Part {
             .sort((a, b) => b.troubles.length - a.troubles.length);
         const troubled =
             rows.filter(({ troubles }) => troubles.length).length +
-            stopped.filter((name) => applications.failsToStart(name)).length;
+            stopped.filter((name) => applications.failsToStart(name) || applications.sizeOf(name)?.nearlyFull).length;
         const gaps = this.#gaps();
         const isFine = !troubled && !gaps.length && session.canWrite && rows.length > 0;
         const fine = frame.application ? 'oneIsFine' : session.may('read', '') ? 'allAreFine' : 'yoursAreFine';
@@ -126,7 +128,8 @@ export class OverviewPage extends Part {
                 : nothing}
             <h3>${t('applications')}</h3>
             <ul class="applications">
-                ${rows.map((application) => row(application, applications.isCurrent))} ${stopped.map(stoppedRow)}
+                ${rows.map((application) => row(application, applications.isCurrent, applications.sizeOf(application.name)))}
+                ${stopped.map((name) => stoppedRow(name, applications.sizeOf(name)))}
             </ul>
             ${session.caller.admin && !frame.application && !session.isFollower ? newApplication() : nothing}
         </section>`;
@@ -155,21 +158,38 @@ function restart(application, build, properties) {
 /**
  * @param {Application & { troubles: string[] }} application
  * @param {boolean | undefined} isCurrent
+ * @param {Size | undefined} size
  */
-function row({ name, instances, builds, troubles }, isCurrent) {
+function row({ name, instances, builds, troubles }, isCurrent, size) {
     const ids = builds.map((build) => (builds.length > 1 ? `${build.id} × ${build.instances}` : build.id));
     return html`<li>
         <a translate="no" href=${addressOf('', name)}>${visible(name)}</a>
         <span class=${troubles.length ? 'bad' : 'good'}>${troubles.join(', ') || (isCurrent ? t('state.fine') : '')}</span>
         <span class="muted">${t('instances', { n: instances })}</span>
         <span class="muted" title=${t('buildHint')}>${visible(t('buildIs', { id: ids.join(', ') }))}</span>
+        ${room(size)}
     </li>`;
 }
 
-/** @param {string} name of an application without instances */
-function stoppedRow(name) {
+/**
+ * @param {string} name of an application without instances
+ * @param {Size | undefined} size
+ */
+function stoppedRow(name, size) {
     return html`<li>
         <a translate="no" href=${address([], name)}>${visible(name)}</a>
         <span class="muted">${t('state.stopped')}</span>
+        ${room(size)}
     </li>`;
+}
+
+/** @param {Size | undefined} size */
+function room(size) {
+    if (!size) {
+        return nothing;
+    }
+    const [used, limit] = [size.bytes, size.bytesMax ?? 0].map((bytes) => Math.ceil(bytes / 1024));
+    return html`<span class="room ${size.nearlyFull ? 'bad' : 'muted'}"
+        >${t(limit ? 'roomOf' : 'room', { used, limit })}</span
+    >`;
 }

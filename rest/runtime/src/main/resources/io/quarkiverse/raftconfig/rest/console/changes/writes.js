@@ -49,7 +49,7 @@ function parameters({ trial, skipsTrial, skipsApproval, isSecret }) {
 
 /**
  * A transaction with `compare` can't be tried, planned or proposed. So this compares first, and then expects the same revision of
- * the store.
+ * the store, or of the application if all names are its own.
  *
  * @param {import('../app.js').App} app
  * @param {Write} write
@@ -64,8 +64,11 @@ async function makeCompared(app, { compare, success, comment }, options, propose
     if (compare.some(({ name, revision = 0 }) => app.properties.get(name).revision !== revision)) {
         return { succeeded: false, revision: 0 };
     }
-    const query = { at, until, comment, ...parameters(options) };
-    const patch = { query, headers, body: Object.fromEntries(success.map(({ name, value }) => [name, value])) };
+    const { ownPrefix, name: chosen } = app.choice;
+    const prefix = [...compare, ...success].every(({ name }) => name.startsWith(ownPrefix)) ? ownPrefix : '';
+    const query = { at, until, comment, application: prefix ? chosen : undefined, ...parameters(options) };
+    const body = Object.fromEntries(success.map(({ name, value }) => [name.slice(prefix.length), value]));
+    const patch = { query, headers, body };
     // The trial of a proposal begins when it is approved.
     const done =
         trial && !proposed

@@ -30,6 +30,12 @@ import { profiled, profileOf } from './names.js';
  * @property {boolean} changedSinceFailure
  * @property {GoodStart} [lastGood]
  *
+ * @typedef {object} Size the room that an application uses in the store
+ * @property {string} application
+ * @property {number} bytes
+ * @property {number | null} bytesMax
+ * @property {boolean} nearlyFull
+ *
  * @typedef {object} GoodStart
  * @property {number} revision
  * @property {string} build
@@ -49,6 +55,8 @@ export class Applications extends Part {
     all = [];
     /** @type {FailedStarts[]} also of applications without an instance */
     failedStarts = [];
+    /** @type {Size[]} */
+    sizes = [];
     /** @type {string[]} the members that have not answered. Their instances are missing */
     missingMembers = [];
     /** How many instances have not reported their application. */
@@ -88,6 +96,7 @@ export class Applications extends Part {
             const seen = [...this.gone, ...this.all.map(({ name }) => name)];
             this.all = list.applications;
             this.failedStarts = list.failedStarts ?? [];
+            this.sizes = list.sizes ?? [];
             this.gone = seen.filter((name) => !this.find(name) && session.may('read', `%${name}.`));
             this.missingMembers = list.missingMembers;
             this.unknown = list.unknown;
@@ -104,6 +113,11 @@ export class Applications extends Part {
     /** @param {string | undefined} name */
     find(name) {
         return this.all.find((application) => application.name === name);
+    }
+
+    /** @param {string} name of an application */
+    sizeOf(name) {
+        return this.sizes.find(({ application }) => application === name);
     }
 
     /** @param {string} name of an application */

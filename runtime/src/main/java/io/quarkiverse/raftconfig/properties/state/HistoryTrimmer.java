@@ -1,0 +1,57 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.OptionalLong;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what a full {@link History} drops. That depends only on the history and on the command. Part of the format.
+ * <p>
+ * If several applications have changes in it, the owner that uses most loses its oldest changes. So an application that writes
+ * a lot only shortens its own history. Otherwise the oldest revision is dropped.
+ *
+ * @param nowMillis the log's time
+ * @param isByOwner false below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#SHARES}: the oldest revision is dropped
+ */
+record HistoryTrimmer(HistoryLimits limits, long nowMillis, boolean isByOwner) {
+
+    /** An owner is remembered after its last change is dropped. With more, all owners lose what the longest gone one has. */
+    static final int OWNERS_MAX = 10_000;
+
+    History trim(History history) {
+        History rest = history;
+        for (History next = withoutNext(rest); next != null; next = withoutNext(rest)) {
+            rest = next;
+        }
+        return rest.shares().byOwner().size() > OWNERS_MAX ? withoutLongestGoneOwner(rest) : rest;
+    }
+
+    /** Null if {@code history} is within the limits. */
+    private @Nullable History withoutNext(History history) {
+        if (history.kept().isEmpty()) {
+            return null;
+        }
+        long first = history.kept().firstKey();
+        boolean tooMany = history.kept().size() > limits.revisions();
+        boolean tooOld = nowMillis - history.loggedAtMillis(first) >= limits.ageMillis();
+        // The newest revision is always kept, so that it can be undone, even if it replaced nearly all properties.
+        boolean tooLarge = history.sizeBytes() > limits.bytes() && history.kept().size() > 1;
+        HistoryShares shares = history.shares();
+        if (!tooMany && !tooOld && !tooLarge) {
+            return null;
+        } else if (!isByOwner || limits.revisions() == 0 || !shares.haveApplication()) {
+            return history.withoutOldest();
+        } else if (tooOld || !shares.haveSeveralApplications()) {
+            return history.withoutOldestOf(PropertyOwners.of(history.kept().firstEntry().getValue().changes().get(0).name()));
+        }
+        String owner = shares.largest(share -> tooMany ? share.revisions().size() : share.sizeBytes());
+        // Others don't pay for a large newest revision. The next write drops it.
+        return shares.of(owner).revisions().first() == history.newestRevision() ? null : history.withoutOldestOf(owner);
+    }
+
+    private static History withoutLongestGoneOwner(History history) {
+        OptionalLong horizon = history.shares().byOwner().values().stream().filter(it -> it.revisions().isEmpty())
+                .mapToLong(HistoryShares.Share::droppedUpTo).min();
+        return horizon.isPresent() ? history.levelledAt(horizon.getAsLong()) : history;
+    }
+}

@@ -1,0 +1,72 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.Collection;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+
+/**
+ * Says who owns a stored name: an application, or {@link #SHARED}. Part of the format.
+ *
+ * <pre>
+ * %orders.x, a plan or proposal for it, a token of orders    orders
+ * x, %prod.x                                                 shared
+ * </pre>
+ */
+public final class PropertyOwners {
+    /** The owner of the names that all applications may read. */
+    public static final String SHARED = "";
+
+    private PropertyOwners() {
+    }
+
+    public static String of(String stored) {
+        String name = meant(stored);
+        int dot = name.startsWith("%") ? name.indexOf('.') : -1;
+        return dot > 0 && PropertyName.canNameApplication(name.substring(1, dot)) ? name.substring(1, dot) : SHARED;
+    }
+
+    public static Set<String> ofAll(Collection<String> stored) {
+        return stored.stream().map(PropertyOwners::of).collect(Collectors.toSet());
+    }
+
+    /** The owners of the names that an application with these profiles reads. */
+    public static Set<String> readWith(Stream<String> profiles) {
+        return Stream.concat(Stream.of(SHARED), profiles.filter(PropertyName::canNameApplication)).collect(Collectors.toSet());
+    }
+
+    /** The owner of all names that begin with {@code prefix}; null if they may have different ones. */
+    public static @Nullable String below(String prefix) {
+        if (!prefix.startsWith("%")) {
+            return prefix.isEmpty() ? null : SHARED;
+        }
+        int dot = prefix.indexOf('.');
+        String example = prefix.substring(0, dot + 1) + "x";
+        return dot < 0 || InternalNames.contain(example) ? null : of(example);
+    }
+
+    /** The applications that have properties. It looks at one name of each: a slash follows the dot in their order. */
+    public static Stream<String> applicationsIn(NavigableMap<String, Property> properties) {
+        return Stream.iterate(properties.ceilingKey("%"), name -> name != null && name.startsWith("%"),
+                name -> properties.higherKey(name.contains(".") ? name.substring(0, name.indexOf('.')) + '/' : name))
+                .filter(name -> !InternalNames.contain(name)).map(PropertyOwners::of).filter(it -> !it.equals(SHARED));
+    }
+
+    /** Whether {@code stored} begins with {@code prefix}, or is a plan, proposal or token for names that do. */
+    static boolean isBelow(String prefix, String stored) {
+        return stored.startsWith(prefix) || meant(stored).startsWith(prefix);
+    }
+
+    /** The name of the property; for a token, the prefix of its application. */
+    private static String meant(String stored) {
+        return StoredToken.isStored(stored) ? ParsedName.withProfile(stored.substring(stored.indexOf('.') + 1), "")
+                : InternalNames.propertyOf(stored);
+    }
+}

@@ -1,0 +1,79 @@
+package io.quarkiverse.raftconfig.writes.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+/**
+ * Whatever orders does with its own rights, billing can still write, try, roll back and export.
+ * <p>
+ * {@code -Dneighbour.first} chooses other seeds, and {@code -Dneighbour.seeds} how many.
+ */
+class NoisyNeighbourTest {
+    private static final int OPERATIONS = 30;
+
+    @Test
+    void eachOperationHasTheResultThatItHasWithoutTheNeighbour() {
+        Set<String> limitsReached = new TreeSet<>();
+        List<String> all = new ArrayList<>();
+        long first = Long.getLong("neighbour.first", 1);
+        for (long seed = first; seed < first + Long.getLong("neighbour.seeds", 2); seed++) {
+            TeamStore store = new TeamStore(seed);
+            NoisyNeighbour neighbour = new NoisyNeighbour(store, seed);
+
+            List<String> results = resultsOfBilling(store, seed);
+
+            assertThat(results).as("A neighbour changes no result, seed %d", seed)
+                    .isEqualTo(resultsOfBilling(new TeamStore(seed), seed));
+            assertThat(store.client().state().narrowedTo("%orders.").oldestRevision()).isGreaterThan(1);
+            limitsReached.addAll(neighbour.limitsReached);
+            all.addAll(results);
+        }
+        assertThat(limitsReached).containsExactly("another trial", "idempotency.keys", "limits.application-size",
+                "limits.watches");
+        assertThat(String.join("\n", all)).contains("write: [", "import: [", "rollback: [", "trial: [", "export: [",
+                "watch: [[", "ends in time", "RevisionMismatch");
+    }
+
+    private static List<String> resultsOfBilling(TeamStore store, long seed) {
+        QuietTeam billing = new QuietTeam(store, seed);
+        IntStream.range(0, OPERATIONS).forEach(i -> billing.operate());
+        return billing.results;
+    }
+
+    @Test
+    void aTrialOfASharedNameExcludesTheTrialsThatItMeets() {
+        TeamStore store = new TeamStore(1);
+        var ofOrders = store.send(TeamStore.put("olga", "%orders.x", "1").tried(TeamStore.trial(20)));
+        store.cluster.time().passMillis(3_000);
+
+        var shared = store.send(TeamStore.put("admin", "x", "1").tried(TeamStore.trial(10)));
+
+        assertThatThrownBy(() -> store.cluster.get(shared)).hasMessageContaining("another trial is in progress");
+        assertThat(store.cluster.get(ofOrders).applied().revision()).isEqualTo(1);
+    }
+
+    @Test
+    void aPauseOfAServiceDoesNotBlockTheSharedSecretsThatItNeverReads() {
+        // given that orders has missed the check of a shared value
+        TeamStore store = new TeamStore(1);
+        store.hangsAt = request -> true;
+        store.cluster.get(store.send(TeamStore.put("admin", "x", "1")));
+
+        // while it hangs, then nobody knows whether it reads a secret for which it lacks the key
+        assertThatThrownBy(() -> store.cluster.get(store.send(TeamStore.put("admin", "smtp.password", "canary"))))
+                .hasMessageContaining("have not answered whether they use it: orders").hasMessageNotContaining("canary");
+
+        // when it goes on, then the secret can be written at once
+        store.hangsAt = request -> false;
+        assertThat(store.cluster.get(store.send(TeamStore.put("admin", "smtp.password", "canary"))).applied().revision())
+                .isEqualTo(2);
+    }
+}
