@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.report.WriteReport;
 
 /**
- * A write of many properties, which the user sees first. It is made only if the store is still at the revision of its preview.
+ * A write of many properties, which the user sees first. It is made only if its names have not changed since its preview.
  * Otherwise it is previewed again, and the user is asked again if it would now do something else.
  *
  * @param prefix of the properties that the caller may read; null for all

@@ -47,6 +47,18 @@ class StatusTest {
                 .contains("! billing: no instance can start with the token 3fa9");
     }
 
+    @Test
+    void itShowsTheRoomOfEachApplicationAndWarnsBeforeItIsUsedUp() {
+        store.answer(json("{'nodeId':'a','role':'LEADER','leader':'a'}"),
+                json("{'applications':[{'name':'orders','builds':[]}],'notRunning':['billing'],'sizes':["
+                        + "{'application':'orders','bytes':60000,'bytesMax':65536,'nearlyFull':true},"
+                        + "{'application':'billing','bytes':70,'bytesMax':null,'nearlyFull':false}]}"));
+
+        assertThat(user.run("status").success()).containsPattern("\norders +59K of 64K\n")
+                .containsPattern("\nbilling +none +1K\n")
+                .contains("! orders: uses 59K of 64K.").doesNotContain("! billing");
+    }
+
     private String status(String lastGood) {
         store.answer(json("{'nodeId':'a','role':'LEADER','leader':'a'}"),
                 json("{'applications':[{'name':'orders','builds':[{'restartPending':{'names':['db']}}]}],"

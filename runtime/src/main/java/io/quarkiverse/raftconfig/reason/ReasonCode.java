@@ -120,7 +120,7 @@ public enum ReasonCode {
             + "the application could not start. An administrator can replace that token"),
     SECRET_UNREADABLE("would be encrypted with the key {key}, which running instances of these applications lack: "
             + "{applications}. Set quarkus.raft-config.secrets.key there, and restart them"),
-    SECRET_READER_SILENT("is a secret that these applications could not read, and they have not answered whether they use it: "
+    SECRET_READER_SILENT("is a secret that these applications can't read, and they have not answered whether they use it: "
             + "{applications}. Try again"),
     NO_SUCH_TOKEN("The application {application} has no token {id}"),
 

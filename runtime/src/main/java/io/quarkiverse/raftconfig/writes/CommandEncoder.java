@@ -18,14 +18,19 @@ import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /** Makes the command of a write that has passed its rules: with the internal names of plans and proposals, in clear text. */
 record CommandEncoder(Node node, SecretEncryption encryption) {
-    /** The same write, but its expected revision covers the whole store unless a prefix is possible, and has all its names. */
-    Write withPossibleCondition(Write write) {
+    /**
+     * Drops the prefix from the condition if there is no expected revision, if the cluster is below
+     * {@link FeatureLevel#SHARES}, or if the write changes a name outside of the prefix.
+     */
+    Write withSupportedCondition(Write write) {
         Transaction asked = write.transaction();
         String prefix = asked.expectedPrefix();
-        return prefix.isEmpty() || (asked.expectedRevision() != Transaction.ANY_REVISION
-                && node.status().reads(FeatureLevel.SHARES) && write.concerned().allMatch(it -> it.name().startsWith(prefix)))
-                        ? write
-                        : write.with(asked.below(""));
+        if (prefix.isEmpty()) {
+            return write;
+        }
+        boolean keepsPrefix = asked.expectedRevision() != Transaction.ANY_REVISION && node.status().reads(FeatureLevel.SHARES)
+                && write.concerned().allMatch(it -> it.name().startsWith(prefix));
+        return keepsPrefix ? write : write.with(asked.withExpectedPrefix(""));
     }
 
     /** The command that makes the changes of {@code write}, or plans them. */

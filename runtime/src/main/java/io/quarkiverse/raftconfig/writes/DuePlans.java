@@ -52,7 +52,7 @@ public final class DuePlans {
     private @Nullable Instant nextCheck;
 
     /** The {@link PropertyOwners} for which a write is in progress. */
-    private final Set<String> writing = new HashSet<>();
+    private final Set<String> busyOwners = new HashSet<>();
     private boolean wasEmpty;
     /** The stops of all nodes that this one has noticed, and the revision after the last one. */
     private int stopsKnown;
@@ -98,7 +98,8 @@ public final class DuePlans {
             // It may be a backup, whose nodes stopped long ago.
             revisionAfterStop = now.revision();
         }
-        Duration next = revisionAfterStop > 0 && !writing.isEmpty() ? null : NextPlanStep.next(now, clocks.get(), waiting(now));
+        Duration next = revisionAfterStop > 0 && !busyOwners.isEmpty() ? null
+                : NextPlanStep.next(now, clocks.get(), waiting(now));
         if (next != null) {
             checkAfter(revisionAfterStop > 0 ? Duration.ZERO : next);
         }
@@ -114,7 +115,7 @@ public final class DuePlans {
         reasons.stream().filter(it -> !logged.contains(it)).forEach(RaftConfigLog.LOG::planWaits);
         logged = reasons;
         Set<String> waiting = new HashSet<>(NextPlanStep.plannedWith(unreadable, now));
-        waiting.addAll(NextPlanStep.plannedBy(writing, now));
+        waiting.addAll(NextPlanStep.plannedBy(busyOwners, now));
         return waiting;
     }
 
@@ -138,7 +139,7 @@ public final class DuePlans {
             }
             due = due(state.get(), clocks.get());
             if (due != null) {
-                writing.addAll(PropertyOwners.ofAll(due.names()));
+                busyOwners.addAll(PropertyOwners.ofAll(due.names()));
             } else if (!postponed.isEmpty()) {
                 postponed.clear();
                 checkAfter(RETRY_AFTER);
@@ -160,7 +161,7 @@ public final class DuePlans {
         NextPlanStep afterStop = revisionAfterStop == 0 ? null : decrypted.afterStop(time, revisionAfterStop);
         if (afterStop != null) {
             // Nothing is due before it. If it has just failed, it is repeated after a pause.
-            return postponed.isEmpty() && writing.isEmpty() ? afterStop : null;
+            return postponed.isEmpty() && busyOwners.isEmpty() ? afterStop : null;
         }
         revisionAfterStop = 0;
         Set<String> without = new HashSet<>(postponed);
@@ -203,7 +204,7 @@ public final class DuePlans {
     }
 
     private synchronized void written(NextPlanStep due) {
-        writing.removeAll(PropertyOwners.ofAll(due.names()));
+        busyOwners.removeAll(PropertyOwners.ofAll(due.names()));
         changed();
     }
 }

@@ -9,6 +9,7 @@ import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedExceptions;
@@ -62,7 +63,9 @@ public record NextStartRule(ApplicationChecks values) {
 
     /** A proposal does not store its kind. If it broke this rule when it was made, it is a rollback: others were rejected. */
     public boolean isProposedRollback(long proposal, List<Change> changes, boolean isTemporary, DecryptedState state) {
-        return state.reaches(proposal) && !problems(changes, isTemporary, state.asOf(proposal)).isEmpty();
+        DecryptedState own = state.reaches(proposal) ? state
+                : state.narrowedTo(PropertyOwners.readWith(changes.stream().map(it -> PropertyOwners.of(it.name()))));
+        return own.reaches(proposal) && !problems(changes, isTemporary, own.asOf(proposal)).isEmpty();
     }
 
     /**

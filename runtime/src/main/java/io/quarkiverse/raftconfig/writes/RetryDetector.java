@@ -96,15 +96,11 @@ record RetryDetector(RetryingNodeClient nodeClient, long keysAgeMillis) {
 
     /**
      * For an import whose changes can't be computed again, because the history no longer has the revision that it expects. It
-     * is a retry if its key has made the next one, or with a prefix any later one.
-     *
-     * @return that revision; 0 if it is no retry
+     * is a retry if its key has made the next one.
      */
-    long revisionMadeBy(Write write, WriteContext context) {
+    boolean hasMadeNextRevision(Write write, WriteContext context) {
         PublishedState.Earlier earlier = earlier(write, context);
-        long next = write.transaction().expectedRevision() + 1;
-        long made = earlier == null ? 0 : earlier.revision();
-        return made == next || (made > next && !write.transaction().expectedPrefix().isEmpty()) ? made : 0;
+        return earlier != null && earlier.revision() == write.transaction().expectedRevision() + 1;
     }
 
     private @Nullable CompletedWrite byFingerprint(Write write, long revision, WriteContext context) {

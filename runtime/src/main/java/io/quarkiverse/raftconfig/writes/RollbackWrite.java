@@ -135,7 +135,7 @@ public final class RollbackWrite extends WriteKind {
 
     private Rollback command(Transaction asked) {
         return new Rollback(asked.by(), asked.comment(), asked.idempotencyKey(), toRevision, prefix)
-                .expecting(asked.expectedRevision()).below(asked.expectedPrefix());
+                .expecting(asked.expectedRevision()).withExpectedPrefix(asked.expectedPrefix());
     }
 
     @Override

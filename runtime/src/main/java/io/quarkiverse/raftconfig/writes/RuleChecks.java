@@ -242,7 +242,7 @@ final class RuleChecks {
             boolean isSentInVain = transaction.idempotencyKey() == null || transaction.changes().isEmpty();
             long expected = transaction.expectedRevision();
             if (isSentInVain && expected != Transaction.ANY_REVISION
-                    && !context.stored().isAsAt(expected, transaction.expectedPrefix())) {
+                    && !context.stored().isUnchangedBelow(expected, transaction.expectedPrefix())) {
                 throw new RevisionMismatch(Outcome.WHOLE_STATE, context.stored().revision());
             }
         } else if (!write.schedule().isNow() || transaction.changes().stream().anyMatch(it -> isGuard(it, write))) {

@@ -87,12 +87,15 @@ public record TokenWriter(RetryingNodeClient nodeClient) {
         });
     }
 
-    /** The command expects the tokens that were counted, so parallel requests can't exceed the limit together. */
+    /**
+     * The command expects the tokens that were counted, so parallel requests can't exceed the limit together. Below
+     * {@link FeatureLevel#SHARES} it expects nothing, because each write of another application would make it fail.
+     */
     private CompletableFuture<Outcome> proposeIfRoom(Transaction grant, TokenScope scope, Deadline deadline) {
-        String prefix = nodeClient.node().status().reads(FeatureLevel.SHARES) ? scope.prefix() : "";
+        boolean hasShares = nodeClient.node().status().reads(FeatureLevel.SHARES);
         return nodeClient.reading(ReadOptions.LINEARIZABLE, deadline).thenComposeAsync(state -> {
             TokenRules.requireRoomAmong(StoredToken.in(state), scope.application());
-            return propose(grant.expecting(state.revision()).below(prefix), deadline);
+            return propose(hasShares ? grant.expecting(state.revision()).withExpectedPrefix(scope.prefix()) : grant, deadline);
         }, nodeClient.thread().others()).thenCompose(outcome -> outcome instanceof Outcome.Mismatch
                 ? proposeIfRoom(grant, scope, deadline)
                 : CompletableFuture.completedFuture(outcome));

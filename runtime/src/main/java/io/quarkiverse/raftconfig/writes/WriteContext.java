@@ -29,17 +29,23 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 /**
  * The state against which a write is checked and encoded.
  *
+ * @param stored may be an earlier state than {@code whole}, or have only the history of some owners
  * @param now as far as this node knows the clocks
  * @param builds that run, as far as this node knows them
  */
-record WriteContext(PublishedState stored, SecretEncryption encryption, Clocks now, Collection<ApplicationBuild> builds) {
+record WriteContext(PublishedState whole, PublishedState stored, SecretEncryption encryption, Clocks now,
+        Collection<ApplicationBuild> builds) {
+    WriteContext(PublishedState whole, SecretEncryption encryption, Clocks now, Collection<ApplicationBuild> builds) {
+        this(whole, whole, encryption, now, builds);
+    }
+
     ClientVisibleState visible() {
         return stored.visible();
     }
 
     /** May be a later state, so what is encoded from it must expect that its properties are unchanged. */
     DecryptedState decrypted() {
-        return encryption.decrypted(stored);
+        return encryption.decrypted(whole);
     }
 
     /** The outcome of {@code command} if it were applied next. Times are those of this node. */
@@ -118,10 +124,10 @@ record WriteContext(PublishedState stored, SecretEncryption encryption, Clocks n
 
     /** With a history that goes back as far as it does for the names of {@code write}. */
     WriteContext narrowedTo(Write write) {
-        return new WriteContext(write.kind().narrow(stored, write), encryption, now, builds);
+        return new WriteContext(whole, write.kind().narrow(stored, write), encryption, now, builds);
     }
 
     WriteContext asOf(long revision) {
-        return new WriteContext(stored.asOf(revision), encryption, now, builds);
+        return new WriteContext(whole, stored.asOf(revision), encryption, now, builds);
     }
 }

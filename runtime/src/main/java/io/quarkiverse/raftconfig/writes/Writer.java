@@ -89,7 +89,7 @@ public final class Writer {
      */
     public Uni<CompletedWrite> write(Write write, Supplier<Executor> answers) {
         return Uni.createFrom().deferred(() -> {
-            PendingWrite pending = new PendingWrite(retries.withScopedKey(encoder.withPossibleCondition(write)), nodeClient);
+            PendingWrite pending = new PendingWrite(retries.withScopedKey(encoder.withSupportedCondition(write)), nodeClient);
             Uni<CompletedWrite> result = AuditLog
                     .of(pending, Uni.createFrom().completionStage(() -> start(pending)).plug(ResultDelivery.on(answers.get())))
                     .map(completed -> completed.with(pending.checkResults, pending.startProblems))
@@ -102,9 +102,9 @@ public final class Writer {
         return pipeline.run(pending, reader.local());
     }
 
-    /** As {@link RetryDetector#revisionMadeBy}, by the state of this node. */
-    public long revisionMadeBy(Write write) {
-        return retries.revisionMadeBy(retries.withScopedKey(write), reader.local());
+    /** As {@link RetryDetector#hasMadeNextRevision}, by the state of this node. */
+    public boolean hasMadeNextRevision(Write write) {
+        return retries.hasMadeNextRevision(retries.withScopedKey(write), reader.local());
     }
 
     /** What {@link WriteRule#NEXT_START} would find in {@code changes}, by the state of this node. May block. */

@@ -20,6 +20,8 @@ public class OtherExtensionsTest implements SharedApplication {
                 .setForcedDependencies(List.of(
                         Dependency.of("io.quarkus", "quarkus-micrometer-registry-prometheus", Version.getVersion()),
                         Dependency.of("io.quarkus", "quarkus-smallrye-openapi", Version.getVersion())))
+                // For MetricsChapter.
+                .overrideConfigKey("quarkus.raft-config.limits.application-size", "1M")
                 // For OpenApiLeftOutChapter.
                 .overrideConfigKey("quarkus.raft-config.rest.openapi", "false")
                 .overrideConfigKey("greeting", "Hello")

@@ -271,10 +271,10 @@ public final class RunningApplications {
         for (Map.Entry<ApplicationBuild, WriteCheckRound.Part> entry : round.parts()) {
             ApplicationBuild build = entry.getKey();
             WriteCheckRound.Part part = entry.getValue();
-            // Without an answer, a secret is rejected if the build lacks its key: the build may read the name.
-            boolean isNeeded = round.isOnlyOwner(build) || !part.checkRequest().secrets().isEmpty();
-            long timeoutMillis = isNeeded ? ownersMillis : othersMillis;
-            boolean mayAnswer = !build.isUnknown() && (!isSilent(build) || isNeeded);
+            // Even a silent build is asked about a secret, because without its answer the write may be rejected.
+            boolean needsAnswer = round.isOnlyOwner(build) || !part.checkRequest().secrets().isEmpty();
+            long timeoutMillis = needsAnswer ? ownersMillis : othersMillis;
+            boolean mayAnswer = !build.isUnknown() && (!isSilent(build) || needsAnswer);
             if (mayAnswer && part.values().length() <= VALUES_BYTES_MAX && part.bytes() <= leftBytes) {
                 leftBytes -= part.bytes();
                 responses.put(build, ask(new FeedRequest.Check(build, part.values(), part.checkRequest()), timeoutMillis)

@@ -87,7 +87,9 @@ final class ApplicationFilter {
             trials.remove(request.trial());
         } else {
             trials.add(request.trial());
-            trials.removeIf(oldest -> trials.size() > TRIALS_MAX);
+        }
+        if (trials.size() > TRIALS_MAX) {
+            trials.remove(trials.iterator().next());
         }
         return new FeedFrame.Try(request.trial(), request.step(), request.revision(),
                 request.leftOut().stream().filter(scope.application()::equals).toList(),

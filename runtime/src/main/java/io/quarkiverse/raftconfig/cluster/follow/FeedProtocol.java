@@ -24,9 +24,8 @@ import io.quarkiverse.raftconfig.properties.state.StoredToken;
  * at least twice in {@link FeedTiming#ALIVE_MILLIS}.
  * <p>
  * A node with enough followers refers others to those of its followers that serve. So the tree grows downwards. A follower that
- * serves takes the place of one that doesn't: otherwise the tree could not grow any more. If no follower serves, the
- * applications
- * have a {@link FairShare} of the links, so that one of them can't lock out the others.
+ * serves takes the place of one that doesn't: otherwise the tree could not grow any more. If no follower serves, each
+ * application has a {@link FairShare} of the links, so that one of them can't lock out the others.
  * <p>
  * The holder of a token for one application is served as long as the state has its token, through a {@link ApplicationFilter}.
  */
@@ -194,7 +193,7 @@ public final class FeedProtocol {
     private boolean hasShare(@Nullable StoredToken token, List<FollowerFeed> served) {
         long held = served.stream()
                 .filter(it -> applicationOf(it.filter == null ? null : it.filter.token).equals(applicationOf(token))).count();
-        return followersMax > 0 && FairShare.admits(followersMax, served.size(), held, false);
+        return FairShare.admits(followersMax, served.size(), held, false);
     }
 
     private static String applicationOf(@Nullable StoredToken token) {

@@ -83,7 +83,7 @@ public final class TrialParticipant {
 
     /** The trial that the application of this node is in; null for none. */
     private @Nullable TrialSubtree own() {
-        return running.values().stream().filter(TrialSubtree::hasApplication).findFirst().orElse(null);
+        return running.values().stream().filter(TrialSubtree::involvesLocalApplication).findFirst().orElse(null);
     }
 
     private static Reaction only(FeedFrame.Try request, TrialTally tally) {

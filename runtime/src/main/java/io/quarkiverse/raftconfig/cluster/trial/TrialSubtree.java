@@ -68,7 +68,7 @@ final class TrialSubtree {
     }
 
     /** Whether the application of this node is in this trial, and so in no other. */
-    boolean hasApplication() {
+    boolean involvesLocalApplication() {
         return isConcerned && !isRejected;
     }
 

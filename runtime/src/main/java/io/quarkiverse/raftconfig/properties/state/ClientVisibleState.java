@@ -114,9 +114,9 @@ public sealed class ClientVisibleState permits DecryptedState {
         return narrowed == stored ? this : new ClientVisibleState(narrowed);
     }
 
-    /** As {@link PublishedState#isAsAt}. */
-    public boolean isAsAt(long revision, String prefix) {
-        return stored.isAsAt(revision, prefix);
+    /** As {@link PublishedState#isUnchangedBelow}. */
+    public boolean isUnchangedBelow(long revision, String prefix) {
+        return stored.isUnchangedBelow(revision, prefix);
     }
 
     /** As {@link History#reaches}. */

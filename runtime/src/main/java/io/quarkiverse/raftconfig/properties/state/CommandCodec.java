@@ -17,9 +17,9 @@ public final class CommandCodec {
 
     public static byte[] encode(Command command) {
         if (command instanceof Transaction transaction) {
-            return below(transaction.expectedPrefix(), TransactionCodec.encode(transaction));
+            return withPrefix(transaction.expectedPrefix(), TransactionCodec.encode(transaction));
         } else if (command instanceof Rollback rollback) {
-            return below(rollback.expectedPrefix(), encode(rollback));
+            return withPrefix(rollback.expectedPrefix(), encode(rollback));
         } else if (command instanceof RestorePart part) {
             return StateWriter.toBytes(out -> out.u8(RESTORE_PART).u8(RESTORE_VERSION).string(part.restore).number(part.number)
                     .number(part.parts).number(part.properties).number(part.stateBytes).bytes(part.bytes));
@@ -30,7 +30,7 @@ public final class CommandCodec {
         throw new AssertionError("unhandled command: " + command);
     }
 
-    private static byte[] below(String expectedPrefix, byte[] write) {
+    private static byte[] withPrefix(String expectedPrefix, byte[] write) {
         return expectedPrefix.isEmpty() ? write
                 : StateWriter.toBytes(out -> out.u8(BELOW_PREFIX).u8(BELOW_PREFIX_VERSION).string(expectedPrefix).bytes(write));
     }
@@ -90,8 +90,8 @@ public final class CommandCodec {
         String prefix = in.string();
         byte[] write = in.bytes();
         return write.length > 0 && write[0] == ROLLBACK
-                ? StateReader.read("a rollback", write, CommandCodec::readRollback).below(prefix)
-                : TransactionCodec.decode(write).below(prefix);
+                ? StateReader.read("a rollback", write, CommandCodec::readRollback).withExpectedPrefix(prefix)
+                : TransactionCodec.decode(write).withExpectedPrefix(prefix);
     }
 
     private static SessionCommand readSessionCommand(StateReader in) {

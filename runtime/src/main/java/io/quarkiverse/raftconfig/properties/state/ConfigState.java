@@ -247,7 +247,7 @@ public final class ConfigState {
         IdempotencyRecord remembered = keys.find(key, command.stamp().namesCallers());
         if (remembered != null) {
             return remembered.answer(command, fingerprint);
-        } else if (!keys.haveRoomFor(key, command.stamp())) {
+        } else if (!keys.hasRoomFor(key, command.stamp())) {
             return new Outcome.KeysExhausted();
         }
         boolean succeeded = succeeds(command);
@@ -316,7 +316,7 @@ public final class ConfigState {
     }
 
     private boolean isAt(long expected, String prefix) {
-        return expected == Transaction.ANY_REVISION || snapshot().isAsAt(expected, prefix);
+        return expected == Transaction.ANY_REVISION || snapshot().isUnchangedBelow(expected, prefix);
     }
 
     private Outcome rollBack(Rollback rollback) {

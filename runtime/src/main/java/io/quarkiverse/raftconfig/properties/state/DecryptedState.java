@@ -87,6 +87,11 @@ public final class DecryptedState extends ClientVisibleState {
         return new DecryptedState(stored.asOf(revision), TreePMap.empty());
     }
 
+    @Override
+    public DecryptedState narrowedTo(Set<String> owners) {
+        return new DecryptedState(stored.narrowedTo(owners), unreadable);
+    }
+
     /** As {@link NextPlanStep#in}, which needs the planned values in clear text. */
     public @Nullable NextPlanStep due(Clocks now, Set<String> without) {
         return NextPlanStep.in(stored, now, without);

@@ -80,8 +80,9 @@ public record History(long oldestRevision, long newestRevision, TreePMap<Long, R
     }
 
     /**
-     * The history of these {@link PropertyOwners}, which may go back further than that of all. Only their names are right in
-     * the earlier states that it returns, and it may leave out revisions that have none of their changes.
+     * The history of these {@link PropertyOwners}, which may go back further than that of all. Its earlier states are
+     * correct only for the names of these owners, and it may leave out the revisions of others. Returns this history if it is
+     * narrowed already.
      */
     History narrowedTo(Set<String> only) {
         if (owners != null || !isUneven()) {
@@ -211,10 +212,10 @@ public record History(long oldestRevision, long newestRevision, TreePMap<Long, R
     }
 
     /** The same, after all owners have lost {@code revision} and the earlier ones. */
-    History levelledAt(long revision) {
+    History droppingUpTo(long revision) {
         History rest = since(revision + 1);
         return new History(Math.max(oldestRevision, revision + 1), newestRevision, rest.kept, rest.loggedAtMillis,
-                rest.sizeBytes, rest.shares.levelledAt(revision), null);
+                rest.sizeBytes, rest.shares.droppingUpTo(revision), null);
     }
 
     History withoutOldest() {
@@ -222,7 +223,7 @@ public record History(long oldestRevision, long newestRevision, TreePMap<Long, R
         HistoryShares rest = shares.without(oldest);
         return new History(Math.max(oldestRevision, oldest.revision() + 1), newestRevision, kept.minusFirstEntry(),
                 loggedAtMillis.minusFirstEntry(), sizeBytes - sizeBytes(oldest),
-                isUneven() ? rest.levelledAt(oldest.revision()) : rest, null);
+                isUneven() ? rest.droppingUpTo(oldest.revision()) : rest, null);
     }
 
     /** Without the oldest changes of {@code owner}. Their revision stays if it also has changes of others. */

@@ -38,9 +38,9 @@ final class HistoryCodec {
 
     /** For a history that goes back further for some owners: {@link #numberedPieces}, and what each owner has lost. */
     static Stream<Consumer<StateWriter>> unevenPieces(History history) {
-        Consumer<StateWriter> horizons = out -> out.all(history.shares().horizons().entrySet(),
-                (to, horizon) -> to.string(horizon.getKey()).number(horizon.getValue()));
-        return Stream.concat(numberedPieces(history), Stream.of(horizons));
+        Consumer<StateWriter> allDropped = out -> out.all(history.shares().droppedByOwner().entrySet(),
+                (to, dropped) -> to.string(dropped.getKey()).number(dropped.getValue()));
+        return Stream.concat(numberedPieces(history), Stream.of(allDropped));
     }
 
     /** For a history with gaps: each revision has its number. */
@@ -78,13 +78,13 @@ final class HistoryCodec {
         long oldest = all.oldestRevision();
         for (int left = in.count(); left > 0; left--) {
             String owner = in.string();
-            long horizon = in.number();
-            if (horizon <= shares.droppedUpTo(owner) || horizon > newest
-                    || shares.of(owner).revisions().floor(horizon) != null) {
+            long dropped = in.number();
+            if (dropped <= shares.droppedUpTo(owner) || dropped > newest
+                    || shares.of(owner).revisions().floor(dropped) != null) {
                 throw new MalformedStateException("the history has changes that it has dropped");
             }
-            shares = shares.withHorizon(owner, horizon);
-            oldest = Math.max(oldest, horizon + 1);
+            shares = shares.withDroppedUpTo(owner, dropped);
+            oldest = Math.max(oldest, dropped + 1);
         }
         if (all.kept().tailMap(oldest, true).size() != newest - oldest + 1) {
             throw new MalformedStateException("the history lacks revisions that it has not dropped");

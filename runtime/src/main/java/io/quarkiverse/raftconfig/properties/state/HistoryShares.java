@@ -42,22 +42,21 @@ record HistoryShares(long droppedUpTo, TreePMap<String, Share> byOwner) {
     }
 
     /** The owners that have lost more than all have, each with the last revision that it has lost. */
-    SortedMap<String, Long> horizons() {
-        SortedMap<String, Long> horizons = new TreeMap<>();
-        byOwner.forEach((owner, share) -> horizons.put(owner, share.droppedUpTo));
-        horizons.values().removeIf(revision -> revision == 0);
-        return horizons;
+    SortedMap<String, Long> droppedByOwner() {
+        SortedMap<String, Long> dropped = new TreeMap<>();
+        byOwner.forEach((owner, share) -> dropped.put(owner, share.droppedUpTo));
+        dropped.values().removeIf(revision -> revision == 0);
+        return dropped;
     }
 
     /** Whether an application has changes in the history, or has lost some. */
-    boolean haveApplication() {
+    boolean hasApplication() {
         return byOwner.higherKey(PropertyOwners.SHARED) != null;
     }
 
-    /** Whether two or more applications have changes in the history. */
-    boolean haveSeveralApplications() {
-        return byOwner.tailMap(PropertyOwners.SHARED, false).values().stream().filter(it -> !it.revisions.isEmpty()).limit(2)
-                .count() == 2;
+    /** As {@link #hasApplication}, for two or more. */
+    boolean hasSeveralApplications() {
+        return byOwner.tailMap(PropertyOwners.SHARED, false).size() > 1;
     }
 
     /** The owner that uses most by this measure. Of equal ones, that with the oldest revision, and then the first by name. */
@@ -94,21 +93,21 @@ record HistoryShares(long droppedUpTo, TreePMap<String, Share> byOwner) {
 
     private HistoryShares without(String owner, long revision, long sizeBytes) {
         Share share = of(owner);
-        return with(owner, new Share(share.revisions.minus(revision), share.sizeBytes - sizeBytes, 0)).withHorizon(owner,
+        return with(owner, new Share(share.revisions.minus(revision), share.sizeBytes - sizeBytes, 0)).withDroppedUpTo(owner,
                 revision);
     }
 
     /** The same, but the changes of {@code owner} are known to be complete only after {@code revision}. */
-    HistoryShares withHorizon(String owner, long revision) {
+    HistoryShares withDroppedUpTo(String owner, long revision) {
         Share share = of(owner);
         return with(owner, new Share(share.revisions, share.sizeBytes, revision > droppedUpTo ? revision : 0));
     }
 
     /** The same, after all owners have lost {@code revision} and the earlier ones. */
-    HistoryShares levelledAt(long revision) {
+    HistoryShares droppingUpTo(long revision) {
         HistoryShares shares = new HistoryShares(Math.max(droppedUpTo, revision), byOwner);
-        for (var horizon : horizons().entrySet()) {
-            shares = shares.withHorizon(horizon.getKey(), horizon.getValue());
+        for (var dropped : droppedByOwner().entrySet()) {
+            shares = shares.withDroppedUpTo(dropped.getKey(), dropped.getValue());
         }
         return shares;
     }

@@ -7,15 +7,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides what a full {@link History} drops. That depends only on the history and on the command. Part of the format.
  * <p>
- * If several applications have changes in it, the owner that uses most loses its oldest changes. So an application that writes
- * a lot only shortens its own history. Otherwise the oldest revision is dropped.
+ * If it knows several applications, the owner that uses most loses its oldest changes. So an application that writes a lot only
+ * shortens its own history. With one application, the oldest changes go first, whoever owns them. So do those that are too old.
  *
  * @param nowMillis the log's time
  * @param isByOwner false below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#SHARES}: the oldest revision is dropped
  */
 record HistoryTrimmer(HistoryLimits limits, long nowMillis, boolean isByOwner) {
 
-    /** An owner is remembered after its last change is dropped. With more, all owners lose what the longest gone one has. */
+    /**
+     * The history remembers how far each owner's changes were dropped, even after the last one. Above this number of owners, it
+     * forgets the oldest such owner, and drops all revisions up to that point.
+     */
     static final int OWNERS_MAX = 10_000;
 
     History trim(History history) {
@@ -39,19 +42,19 @@ record HistoryTrimmer(HistoryLimits limits, long nowMillis, boolean isByOwner) {
         HistoryShares shares = history.shares();
         if (!tooMany && !tooOld && !tooLarge) {
             return null;
-        } else if (!isByOwner || limits.revisions() == 0 || !shares.haveApplication()) {
+        } else if (!isByOwner || limits.revisions() == 0 || !shares.hasApplication()) {
             return history.withoutOldest();
-        } else if (tooOld || !shares.haveSeveralApplications()) {
+        } else if (tooOld || !shares.hasSeveralApplications()) {
             return history.withoutOldestOf(PropertyOwners.of(history.kept().firstEntry().getValue().changes().get(0).name()));
         }
         String owner = shares.largest(share -> tooMany ? share.revisions().size() : share.sizeBytes());
-        // Others don't pay for a large newest revision. The next write drops it.
+        // The history may exceed the limit until the next write, so that other owners lose nothing for a large revision.
         return shares.of(owner).revisions().first() == history.newestRevision() ? null : history.withoutOldestOf(owner);
     }
 
     private static History withoutLongestGoneOwner(History history) {
-        OptionalLong horizon = history.shares().byOwner().values().stream().filter(it -> it.revisions().isEmpty())
+        OptionalLong dropped = history.shares().byOwner().values().stream().filter(it -> it.revisions().isEmpty())
                 .mapToLong(HistoryShares.Share::droppedUpTo).min();
-        return horizon.isPresent() ? history.levelledAt(horizon.getAsLong()) : history;
+        return dropped.isPresent() ? history.droppingUpTo(dropped.getAsLong()) : history;
     }
 }

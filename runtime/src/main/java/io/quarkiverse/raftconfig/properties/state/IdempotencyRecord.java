@@ -34,7 +34,7 @@ final class IdempotencyRecord {
         }
 
         /** Whose share it counts towards: the application if it was sent with its token, otherwise the caller. */
-        String holder() {
+        String account() {
             int end = key.indexOf(TokenScope.KEY_PREFIX_END);
             return end < 0 ? by : key.substring(0, end + 1);
         }

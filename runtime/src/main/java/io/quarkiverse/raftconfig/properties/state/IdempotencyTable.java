@@ -10,7 +10,7 @@ import org.pcollections.TreePMap;
 /**
  * The outcomes of recent commands by idempotency key, the oldest first, so that a retry gets the first result. Immutable.
  *
- * @param counts of the keys, by {@link IdempotencyRecord.Key#holder}
+ * @param counts of the keys, by {@link IdempotencyRecord.Key#account}
  */
 record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<IdempotencyRecord.Key, IdempotencyRecord> byKey,
         TreePMap<String, Integer> counts) {
@@ -45,14 +45,14 @@ record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<Idem
     }
 
     /** Part of the format. */
-    boolean haveRoomFor(IdempotencyRecord.Key key, Transaction.Stamp stamp) {
-        return stamp.hasShares() ? FairShare.admits(stamp.keysMax(), size(), counts.getOrDefault(key.holder(), 0), false)
+    boolean hasRoomFor(IdempotencyRecord.Key key, Transaction.Stamp stamp) {
+        return stamp.hasShares() ? FairShare.admits(stamp.keysMax(), size(), counts.getOrDefault(key.account(), 0), false)
                 : size() < stamp.keysMax();
     }
 
     private TreePMap<String, Integer> countsAfter(IdempotencyRecord.Key key, int added) {
-        int count = counts.getOrDefault(key.holder(), 0) + added;
-        return count == 0 ? counts.minus(key.holder()) : counts.plus(key.holder(), count);
+        int count = counts.getOrDefault(key.account(), 0) + added;
+        return count == 0 ? counts.minus(key.account()) : counts.plus(key.account(), count);
     }
 
     IdempotencyTable with(IdempotencyRecord remembered) {
@@ -137,7 +137,7 @@ record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<Idem
                 throw new MalformedStateException("the remembered keys are not in order");
             }
             byIndex.put(remembered.index, remembered);
-            counts.merge(remembered.key.holder(), 1, Integer::sum);
+            counts.merge(remembered.key.account(), 1, Integer::sum);
             before = remembered;
         }
         return new IdempotencyTable(TreePMap.fromSortedMap(byIndex), TreePMap.fromSortedMap(byKey),

@@ -28,7 +28,7 @@ public final class PropertyOwners {
     }
 
     public static String of(String stored) {
-        String name = meant(stored);
+        String name = ownedName(stored);
         int dot = name.startsWith("%") ? name.indexOf('.') : -1;
         return dot > 0 && PropertyName.canNameApplication(name.substring(1, dot)) ? name.substring(1, dot) : SHARED;
     }
@@ -43,7 +43,7 @@ public final class PropertyOwners {
     }
 
     /** The owner of all names that begin with {@code prefix}; null if they may have different ones. */
-    public static @Nullable String below(String prefix) {
+    public static @Nullable String ofPrefix(String prefix) {
         if (!prefix.startsWith("%")) {
             return prefix.isEmpty() ? null : SHARED;
         }
@@ -52,7 +52,7 @@ public final class PropertyOwners {
         return dot < 0 || InternalNames.contain(example) ? null : of(example);
     }
 
-    /** The applications that have properties. It looks at one name of each: a slash follows the dot in their order. */
+    /** The applications that have properties. It skips to {@code %name/}, because '/' sorts directly after '.'. */
     public static Stream<String> applicationsIn(NavigableMap<String, Property> properties) {
         return Stream.iterate(properties.ceilingKey("%"), name -> name != null && name.startsWith("%"),
                 name -> properties.higherKey(name.contains(".") ? name.substring(0, name.indexOf('.')) + '/' : name))
@@ -61,11 +61,11 @@ public final class PropertyOwners {
 
     /** Whether {@code stored} begins with {@code prefix}, or is a plan, proposal or token for names that do. */
     static boolean isBelow(String prefix, String stored) {
-        return stored.startsWith(prefix) || meant(stored).startsWith(prefix);
+        return stored.startsWith(prefix) || ownedName(stored).startsWith(prefix);
     }
 
     /** The name of the property; for a token, the prefix of its application. */
-    private static String meant(String stored) {
+    private static String ownedName(String stored) {
         return StoredToken.isStored(stored) ? ParsedName.withProfile(stored.substring(stored.indexOf('.') + 1), "")
                 : InternalNames.propertyOf(stored);
     }

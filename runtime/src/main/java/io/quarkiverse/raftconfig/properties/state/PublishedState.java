@@ -132,7 +132,7 @@ public final class PublishedState {
      *
      * @param prefix empty for the whole state
      */
-    public boolean isAsAt(long revision, String prefix) {
+    public boolean isUnchangedBelow(long revision, String prefix) {
         if (revision >= revision() || prefix.isEmpty()) {
             return revision == revision();
         }
@@ -143,7 +143,7 @@ public final class PublishedState {
 
     /** As {@link #narrowedTo(Set)}, for the names that begin with {@code prefix}. */
     public PublishedState narrowedTo(String prefix) {
-        String owner = history.isUneven() ? PropertyOwners.below(prefix) : null;
+        String owner = history.isUneven() ? PropertyOwners.ofPrefix(prefix) : null;
         return owner == null ? this : narrowedTo(Set.of(owner));
     }
 
@@ -182,7 +182,7 @@ public final class PublishedState {
      */
     PublishedState forFollower() {
         return new PublishedState(repairs, lastApplied, timeMillis, table, keys, SessionTable.EMPTY,
-                history.isUneven() ? history.levelledAt(history.oldestRevision() - 1) : history, FormerClusters.NONE,
+                history.isUneven() ? history.droppingUpTo(history.oldestRevision() - 1) : history, FormerClusters.NONE,
                 SecretMarks.NONE);
     }
 

@@ -45,8 +45,8 @@ public record Rollback(Transaction.Stamp stamp, String by, @Nullable String comm
         return new Rollback(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, toRevision, prefix);
     }
 
-    /** As {@link Transaction#below}. */
-    public Rollback below(String expectedPrefix) {
+    /** As {@link Transaction#withExpectedPrefix}. */
+    public Rollback withExpectedPrefix(String expectedPrefix) {
         return new Rollback(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, toRevision, prefix);
     }
 

@@ -46,6 +46,9 @@ public final class StateDecrypter {
     }
 
     private synchronized DecryptedState next(PublishedState stored) {
+        if (stored.history().owners() != null) {
+            throw new IllegalArgumentException("a narrowed state lacks changes that all later states must have");
+        }
         Newest last = newest;
         if (stored.repairs() < last.stored.repairs()
                 || (stored.repairs() == last.stored.repairs() && stored.lastApplied() <= last.stored.lastApplied())) {

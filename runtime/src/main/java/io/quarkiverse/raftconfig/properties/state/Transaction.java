@@ -133,7 +133,7 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
     }
 
     /** The same, but its expected revision covers only the names that begin with {@code expectedPrefix}. */
-    public Transaction below(String expectedPrefix) {
+    public Transaction withExpectedPrefix(String expectedPrefix) {
         return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, compares, changes,
                 otherwise);
     }
@@ -200,7 +200,10 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
             return new Stamp(atMillis, keysMax, keysAgeMillis, history, shownMillis, namesCallers, newSecrecy);
         }
 
-        /** Whether the cluster is at {@link io.quarkiverse.raftconfig.raft.FeatureLevel#SHARES}, which has the marks too. */
+        /**
+         * Whether the cluster is at {@link io.quarkiverse.raftconfig.raft.FeatureLevel#SHARES}. The stamp has no field for
+         * that, but {@link #secrecy} is set from the same level on.
+         */
         boolean hasShares() {
             return secrecy != Secrecy.UNMARKED;
         }

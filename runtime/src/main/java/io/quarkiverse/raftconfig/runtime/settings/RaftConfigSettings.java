@@ -214,7 +214,7 @@ public interface RaftConfigSettings {
 
         /**
          * The most followers that this node serves directly; at most 100,000. It refers all others to those of its followers
-         * that serve. If none does, other applications than the one that holds most links get up to a quarter more.
+         * that serve. If none does, it accepts up to a quarter more, so that one application can't hold all links.
          */
         @WithDefault("1000")
         int max();
@@ -547,8 +547,9 @@ public interface RaftConfigSettings {
         MemorySize transactionSize();
 
         /**
-         * The most watches that may be open on this node at once, by the HTTP API and this application together. So that one
-         * login can't lock out the others, these get up to a quarter more, and administrators another quarter.
+         * The most watches that may be open on this node at once, by the HTTP API and this application together. When they
+         * are all open, logins that hold few can still open some, up to a quarter more in total. Administrators have another
+         * quarter.
          */
         @WithDefault("1000")
         int watches();
@@ -571,7 +572,7 @@ public interface RaftConfigSettings {
     interface Idempotency {
         /**
          * How many idempotency keys are remembered. If all are in use and none has expired, writes with a new key are rejected.
-         * So that one login or application can't lock out the others, these get up to a quarter more.
+         * Only callers that hold few keys can then still add some, up to a quarter more in total.
          * The default allows 250 writes a second, each with its own key. 150,000 keys take up 50 MB of heap if they are UUIDs,
          * and at most 200 MB if they have 255 characters and each write changes 128 properties. The same number limits the
          * sessions in which nodes retry writes without a key: a node needs one session for each write in progress.

@@ -207,13 +207,13 @@ public final class ConfigClient {
      * @throws LimitExceeded if too many watches are open
      * @throws NoLeader if the node is stopping
      */
-    public WatchCursor open(WatchParameters parameters, SharedPermits.Holder holder) {
-        return watches.open(this, parameters, holder);
+    public WatchCursor open(WatchParameters parameters, SharedPermits.Account account) {
+        return watches.open(this, parameters, account);
     }
 
     /** As the other method, for the application on this node. */
     public WatchCursor open(WatchParameters parameters) {
-        return open(parameters, SharedPermits.Holder.ANONYMOUS);
+        return open(parameters, SharedPermits.Account.ANONYMOUS);
     }
 
     public int openWatches() {

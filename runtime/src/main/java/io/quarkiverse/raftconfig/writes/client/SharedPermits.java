@@ -13,27 +13,27 @@ public final class SharedPermits {
     private int used;
 
     /** @param names of the login and of its application. A permit counts for each of them */
-    public record Holder(Set<String> names, boolean isAdmin) {
+    public record Account(Set<String> names, boolean isAdmin) {
         /** The application on this node, and callers without a login. */
-        public static final Holder ANONYMOUS = new Holder(Set.of(""), false);
+        public static final Account ANONYMOUS = new Account(Set.of(""), false);
     }
 
     public SharedPermits(int limit) {
         this.limit = limit;
     }
 
-    public synchronized boolean tryAcquire(Holder holder) {
-        if (!holder.names.stream()
-                .allMatch(name -> FairShare.admits(limit, used, held.getOrDefault(name, 0), holder.isAdmin))) {
+    public synchronized boolean tryAcquire(Account account) {
+        if (!account.names.stream()
+                .allMatch(name -> FairShare.admits(limit, used, held.getOrDefault(name, 0), account.isAdmin))) {
             return false;
         }
         used++;
-        holder.names.forEach(name -> held.merge(name, 1, Integer::sum));
+        account.names.forEach(name -> held.merge(name, 1, Integer::sum));
         return true;
     }
 
-    public synchronized void release(Holder holder) {
+    public synchronized void release(Account account) {
         used--;
-        holder.names.forEach(name -> held.computeIfPresent(name, (same, count) -> count == 1 ? null : count - 1));
+        account.names.forEach(name -> held.computeIfPresent(name, (same, count) -> count == 1 ? null : count - 1));
     }
 }

@@ -98,8 +98,7 @@ public final class WatchCursor implements AutoCloseable {
             place = opened.revision();
             return new WatchEvent.Snapshot(opened.table().below(parameters.prefix()));
         }
-        ClientVisibleState state = (parameters.inClearText() ? client.decryptedState() : client.state())
-                .narrowedTo(parameters.prefix());
+        ClientVisibleState state = parameters.narrow(parameters.inClearText() ? client.decryptedState() : client.state());
         if (foreign || state.repairs() != repairs) {
             return reset(state);
         }
@@ -124,7 +123,7 @@ public final class WatchCursor implements AutoCloseable {
 
     /** Whether the history no longer has the revision after {@link #revision}. */
     public boolean isCompacted() {
-        return place + 1 < client.state().narrowedTo(parameters.prefix()).oldestRevision();
+        return place + 1 < parameters.narrow(client.state()).oldestRevision();
     }
 
     /** Whether there will be no more events: after a reset, after {@link #close}, and when the node stops. */

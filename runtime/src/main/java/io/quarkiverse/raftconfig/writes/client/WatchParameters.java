@@ -1,6 +1,11 @@
 package io.quarkiverse.raftconfig.writes.client;
 
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 
 /**
  * The parameters of a watch.
@@ -11,13 +16,15 @@ import io.quarkiverse.raftconfig.ReadOptions;
  *        unknown
  * @param options the options of the first read
  * @param inClearText whether events have secrets in clear text: for the application only
+ * @param owners whose history the watch needs, as in {@link PropertyOwners}; null for that of the prefix
  */
-public record WatchParameters(String prefix, long from, String clusterId, ReadOptions options, boolean inClearText) {
+public record WatchParameters(String prefix, long from, String clusterId, ReadOptions options, boolean inClearText,
+        @Nullable Set<String> owners) {
 
     private static final long SNAPSHOT = -1;
 
     public static WatchParameters withSnapshot(String prefix, ReadOptions options) {
-        return new WatchParameters(prefix, SNAPSHOT, "", options, false);
+        return new WatchParameters(prefix, SNAPSHOT, "", options, false, null);
     }
 
     /** @throws IllegalArgumentException for a negative revision */
@@ -25,15 +32,24 @@ public record WatchParameters(String prefix, long from, String clusterId, ReadOp
         if (from < 0) {
             throw new IllegalArgumentException("a revision must not be negative: " + from);
         }
-        return new WatchParameters(prefix, from, "", options, false);
+        return new WatchParameters(prefix, from, "", options, false, null);
     }
 
     public WatchParameters in(String clusterId) {
-        return new WatchParameters(prefix, from, clusterId, options, inClearText);
+        return new WatchParameters(prefix, from, clusterId, options, inClearText, owners);
     }
 
     WatchParameters withClearText() {
-        return new WatchParameters(prefix, from, clusterId, options, true);
+        return new WatchParameters(prefix, from, clusterId, options, true, owners);
+    }
+
+    /** For a reader that gets only the names of these owners. */
+    public WatchParameters ofOwners(@Nullable Set<String> only) {
+        return new WatchParameters(prefix, from, clusterId, options, inClearText, only);
+    }
+
+    ClientVisibleState narrow(ClientVisibleState state) {
+        return owners == null ? state.narrowedTo(prefix) : state.narrowedTo(owners);
     }
 
     boolean isOfAnotherCluster(String current) {

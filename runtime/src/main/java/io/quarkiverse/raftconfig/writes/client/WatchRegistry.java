@@ -20,16 +20,16 @@ final class WatchRegistry implements NodeListener {
         this.permits = new SharedPermits(max);
     }
 
-    synchronized WatchCursor open(ConfigClient client, WatchParameters parameters, SharedPermits.Holder holder) {
+    synchronized WatchCursor open(ConfigClient client, WatchParameters parameters, SharedPermits.Account account) {
         if (ended) {
             throw new NoLeader("this node is stopping: use another one");
-        } else if (!permits.tryAcquire(holder)) {
+        } else if (!permits.tryAcquire(account)) {
             throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, "too many watches are open on this node "
                     + "(at most " + max + ", quarkus.raft-config.limits.watches). Use another node, or retry later");
         }
         WatchCursor watch = new WatchCursor(client, parameters, closed -> {
             if (open.remove(closed)) {
-                permits.release(holder);
+                permits.release(account);
             }
         });
         open.add(watch);

@@ -57,10 +57,11 @@ class FeedProtocolTest {
             assertThat(firstFrame(full, link, Company.SCOPES.get(0))).isInstanceOf(FeedFrame.Alive.class);
         }
 
-        // then orders gets no more, but billing gets its share of the reserve
+        // then orders gets no more, but billing gets the reserve
         assertThat(firstFrame(full, 9, Company.SCOPES.get(0))).isInstanceOf(FeedFrame.Refer.class);
         assertThat(firstFrame(full, 10, Company.SCOPES.get(1))).isInstanceOf(FeedFrame.Alive.class);
-        assertThat(firstFrame(full, 11, Company.SCOPES.get(1))).isInstanceOf(FeedFrame.Refer.class);
+        assertThat(firstFrame(full, 11, Company.SCOPES.get(1))).isInstanceOf(FeedFrame.Alive.class);
+        assertThat(firstFrame(full, 12, Company.SCOPES.get(1))).isInstanceOf(FeedFrame.Refer.class);
     }
 
     private @Nullable FeedFrame firstFrame(FeedProtocol source, long link, TokenScope scope) {

@@ -12,22 +12,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FairShareTest {
     @ParameterizedTest
     @ValueSource(ints = { 1, 2, 3, 1_000 })
-    void aSingleHolderGetsExactlyTheLimit(int limit) {
+    void aSingleCallerGetsExactlyTheLimit(int limit) {
         assertThat(taken(limit, 0, false)).isEqualTo(limit);
         assertThat(taken(limit, 0, true)).isEqualTo(limit);
     }
 
     @Test
-    void eachFurtherHolderGetsHalfOfWhatIsLeftOfTheReserve() {
-        assertThat(taken(1_000, 1_000, false)).isEqualTo(125);
-        assertThat(taken(1_000, 1_125, false)).isEqualTo(63);
+    void eachFurtherCallerGetsTwoThirdsOfWhatIsLeftOfTheReserve() {
+        assertThat(taken(1_000, 1_000, false)).isEqualTo(167);
+        assertThat(taken(1_000, 1_167, false)).isEqualTo(56);
         assertThat(taken(1_000, 1_249, false)).isEqualTo(1);
         assertThat(taken(1_000, 1_250, false)).isZero();
     }
 
     @Test
+    void aCallerGetsFromTheReserveUnlessItHoldsHalfOfTheLimit() {
+        assertThat(FairShare.admits(1_000, 1_000, 499, false)).isTrue();
+        assertThat(FairShare.admits(1_000, 1_000, 500, false)).isFalse();
+    }
+
+    @Test
     void anAdministratorHasRoomWhenTheReserveIsUsedUp() {
-        assertThat(taken(1_000, 1_250, true)).isEqualTo(125);
+        assertThat(taken(1_000, 1_250, true)).isEqualTo(167);
         assertThat(taken(2, 3, true)).isEqualTo(1);
         assertThat(taken(2, 4, true)).isZero();
     }
@@ -60,7 +66,7 @@ class FairShareTest {
         return outcome;
     }
 
-    /** By a new holder that takes all it can. */
+    /** By a new caller that takes all it can. */
     private static long taken(long limit, long usedByOthers, boolean isAdmin) {
         long held = 0;
         while (FairShare.admits(limit, usedByOthers + held, held, isAdmin)) {

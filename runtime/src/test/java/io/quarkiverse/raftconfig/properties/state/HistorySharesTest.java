@@ -88,6 +88,18 @@ class HistorySharesTest {
     }
 
     @Test
+    void theSharedPropertiesKeepTheirHistoryWhileTheOtherApplicationsAreQuiet() {
+        // given that billing has no revision left, because the store had only room for one
+        store.withShares(new HistoryLimits(1, ANY, ANY)).write(put("%billing.x", "1"));
+        store.write(put("shared", "1"));
+        store.withShares(new HistoryLimits(5, ANY, ANY));
+
+        writeOrders(10, "1");
+
+        assertThat(oldest("shared")).isEqualTo(1);
+    }
+
+    @Test
     void aStoreWithOneApplicationDropsItsOldestRevision() {
         store.write(put("shared", "1"));
         writeOrders(10, "1");

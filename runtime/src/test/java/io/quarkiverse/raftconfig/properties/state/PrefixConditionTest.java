@@ -69,22 +69,22 @@ class PrefixConditionTest {
         Rollback rollback = new Rollback("ann", null, null, 0, BILLING).expecting(seen);
 
         assertThat(store.apply(rollback)).isEqualTo(newest);
-        assertThat(store.apply(rollback.below(BILLING))).isEqualTo(newest + 1);
+        assertThat(store.apply(rollback.withExpectedPrefix(BILLING))).isEqualTo(newest + 1);
     }
 
     @Test
     void itsBytesAreThoseOfTheCommandBehindThePrefix() {
         Transaction plain = byAnn(put("%b.x", "1")).expecting(3);
         byte[] inner = CommandCodec.encode(plain);
-        byte[] bytes = CommandCodec.encode(plain.below("%b."));
+        byte[] bytes = CommandCodec.encode(plain.withExpectedPrefix("%b."));
 
         assertThat(bytes).startsWith(67, 1, 3, '%', 'b', '.', inner.length).endsWith(inner).hasSize(7 + inner.length);
-        assertThat(CommandCodec.decode(bytes)).isEqualTo(plain.below("%b."));
-        assertThat(RequestFingerprint.of(plain.below("%b."))).isEqualTo(RequestFingerprint.of(plain));
+        assertThat(CommandCodec.decode(bytes)).isEqualTo(plain.withExpectedPrefix("%b."));
+        assertThat(RequestFingerprint.of(plain.withExpectedPrefix("%b."))).isEqualTo(RequestFingerprint.of(plain));
     }
 
     private boolean isApplied(long expected, String prefix) {
         long before = store.published().revision();
-        return store.apply(byAnn(put("%billing.fee", "9")).expecting(expected).below(prefix)) > before;
+        return store.apply(byAnn(put("%billing.fee", "9")).expecting(expected).withExpectedPrefix(prefix)) > before;
     }
 }

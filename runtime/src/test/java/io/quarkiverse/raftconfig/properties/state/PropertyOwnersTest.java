@@ -21,7 +21,7 @@ class PropertyOwnersTest {
     @CsvSource({ "shop., ''", "%prod., ''", "%orders., orders", "%orders.shop, orders", "'',", "%,", "%orders,",
             "%proposal-0123456789abcdef--orders.," })
     void aPrefixHasAnOwnerIfAllItsNamesHaveTheSame(String prefix, @Nullable String owner) {
-        assertThat(PropertyOwners.below(prefix)).isEqualTo(owner);
+        assertThat(PropertyOwners.ofPrefix(prefix)).isEqualTo(owner);
     }
 
     @Test

@@ -62,7 +62,7 @@ final class NoisyNeighbour {
     private void watch() {
         try {
             store.client().open(WatchParameters.withSnapshot("%orders.", ReadOptions.LOCAL),
-                    new SharedPermits.Holder(Set.of("olga"), false));
+                    new SharedPermits.Account(Set.of("olga"), false));
         } catch (LimitExceeded e) {
             note(e);
         }

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.writes.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -10,6 +11,11 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.state.PlannedTime;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WriteSchedule;
 
 /**
  * Whatever orders does with its own rights, billing can still write, try, roll back and export.
@@ -46,6 +52,26 @@ class NoisyNeighbourTest {
         QuietTeam billing = new QuietTeam(store, seed);
         IntStream.range(0, OPERATIONS).forEach(i -> billing.operate());
         return billing.results;
+    }
+
+    @Test
+    void aRetryThatReadsTheHistoryOfOneApplicationHidesNoChangeOfOthers() {
+        // given a store with a secret, in which orders has lost more history than billing
+        TeamStore store = new TeamStore(1);
+        store.cluster.get(store.send(TeamStore.put("bill", "%billing.password", "secret")));
+        IntStream.range(0, 210).forEach(i -> store.cluster.get(store.send(TeamStore.put("olga", "%orders.x", "value " + i))));
+        Write temporary = TestWrites
+                .change(TeamStore.put("bill", "%billing.fee", "1").transaction().withKey("key"), Duration.ofSeconds(10))
+                .scheduled(new WriteSchedule(null, PlannedTime.after(Duration.ofMinutes(10)), null, null));
+        store.cluster.get(store.send(temporary));
+        assertThat(store.client().decryptedState().find("shared")).isNull();
+
+        // when billing repeats its write before this node has decrypted a change of a shared name
+        store.cluster.get(store.send(TeamStore.put("admin", "shared", "new")));
+        assertThat(store.cluster.get(store.send(temporary)).applied().repeated()).isTrue();
+
+        // then the application gets that change
+        assertThat(store.client().decryptedState().get("shared")).map(Property::value).hasValue("new");
     }
 
     @Test

@@ -69,9 +69,10 @@ final class QuietTeam {
             case 0 -> "write: " + written(() -> TestWrites.change(put, TIMEOUT));
             case 1 -> "import: "
                     + written(
-                            () -> Write.of(Write.Origin.JAVA, ImportWrite.KIND, put.expecting(recent).below(PREFIX), TIMEOUT));
+                            () -> Write.of(Write.Origin.JAVA, ImportWrite.KIND,
+                                    put.expecting(recent).withExpectedPrefix(PREFIX), TIMEOUT));
             case 2 -> "rollback: " + written(() -> Write.of(Write.Origin.JAVA, new RollbackWrite(earlier, PREFIX),
-                    put.with(List.of(), List.of()).expecting(recent).below(PREFIX), TIMEOUT));
+                    put.with(List.of(), List.of()).expecting(recent).withExpectedPrefix(PREFIX), TIMEOUT));
             case 3 -> "trial: " + written(() -> TestWrites.change(put, TIMEOUT).tried(TeamStore.trial(10)));
             case 4 -> "temporary value: " + temporary(put);
             case 5 -> "export: " + orFailure(() -> valuesAt(earlier));
@@ -126,7 +127,7 @@ final class QuietTeam {
 
     private String eventsAfter(long revision) {
         try (WatchCursor watch = store.client().open(WatchParameters.after(revision, PREFIX, ReadOptions.LOCAL),
-                new SharedPermits.Holder(Set.of("bill"), false))) {
+                new SharedPermits.Account(Set.of("bill"), false))) {
             cluster.get(watch.begin());
             return Stream.generate(watch::next).takeWhile(Objects::nonNull)
                     .map(event -> event instanceof WatchEvent.Change change

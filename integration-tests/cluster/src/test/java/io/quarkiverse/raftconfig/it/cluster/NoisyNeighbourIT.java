@@ -27,8 +27,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 /**
  * Three members of the ready-made store have 30 applications, each with a login of its own. The team of orders writes as fast
- * as
- * it can and holds a trial, and the others import, try and roll back. Orders and two others have a running instance.
+ * as it can and holds a trial, and the others import, try and roll back. Orders and two others have a running instance.
  * <p>
  * It prints how long the writes of the others take. That figure needs a quiet machine, so nothing is asserted about it.
  */

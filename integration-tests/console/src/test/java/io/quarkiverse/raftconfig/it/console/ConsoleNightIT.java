@@ -215,6 +215,7 @@ class ConsoleNightIT {
         olga.go("Overview");
         assertThat(olga.page().locator(".applications a")).hasText(new String[] { "orders" });
         olga.sees("orders reports no problems");
+        olga.sees("uses 1 KiB");
         olga.select("warehouse.count-every");
         olga.sees("a schedule, by default 12h");
 

@@ -1078,7 +1078,8 @@ paths:
       summary: Read properties as from a configuration server of Spring
       description: >-
         Clients send this request themselves. Give them the address of this API, followed by `/spring`, as their server. The caller needs
-        the right to read all properties. Secrets are left out. Without a leader, the response has the last known values of this node.
+        the right to read all properties, or the role of a team, which gets the shared properties and those of its application. Secrets
+        are left out. Without a leader, the response has the last known values of this node.
 
 
         With the `Accept` of Spring Boot, `application/vnd.spring-cloud.config-server.v2+json`, the keys of maps are as Spring reads them:
@@ -1109,7 +1110,7 @@ paths:
       summary: Read properties with a prefix as from a configuration server of Spring
       description: >-
         Returns only the names that begin with the label. The caller needs the right to read all names with this prefix, also with
-        the profiles in front, such as `%prod.orders.`.
+        the profiles in front, such as `%prod.orders.`. The role of a team is enough for the shared profiles and its application.
       parameters:
         - $ref: '#/components/parameters/RaftConfigApplication'
         - $ref: '#/components/parameters/RaftConfigProfiles'
@@ -2171,7 +2172,7 @@ components:
       description: >-
         Try the new values for this time, `10s` to `600s`, before they are written: first on one instance of each application, then on
         all. If one fails requests, is no longer ready or can't read a value, the request fails with 422 `refused` and the reason; if
-        one disappears, if the applications had nothing to do with the values, or if there is another trial, with 409. Then nothing has
+        one disappears, if the applications had nothing to do with the values, or if one of them is in another trial, with 409. Then nothing has
         changed. Values that need a restart are written with the others, without being tried. A property that no application
         declares is written without a trial. With `Accept: text/event-stream`, the response
         has an event `step` after each change, and a last event `result` with `status` and `body`. To take the trial back, end the
@@ -3860,7 +3861,7 @@ components:
         | `secret-withheld` | `applications` | The tokens of these applications exclude the shared secret. |
         | `secret-uncovered` | `name` | After the removal, the application would need the shared secret `name`, which its token excludes. |
         | `secret-unreadable` | `key`, `applications` | These applications lack the key with the id `key`. |
-        | `secret-reader-silent` | `applications` | These applications could not read the secret, and have not answered whether they use it. |
+        | `secret-reader-silent` | `applications` | These applications can't read the secret, and have not answered whether they use it. |
         | `no-such-token` | `application`, `id` | The application has no token with this `id`. |
         | `trial-required` | `setting` | The property must be tried first. |
         | `trial-required-later` | `setting` | The property must be tried first, but the change begins later. |

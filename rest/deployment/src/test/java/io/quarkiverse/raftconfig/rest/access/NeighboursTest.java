@@ -9,6 +9,8 @@ import static org.hamcrest.Matchers.not;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import jakarta.inject.Inject;
@@ -114,6 +117,8 @@ class NeighboursTest {
         byBill().get(API + "revisions/" + (second + 1)).then().statusCode(404);
         byBill().get(API + "properties/fee/history").then().body("revisions[1].revision", equalTo((int) first));
 
+        by("bill").get(API + "revisions?limit=2").then().body("revisions.revision", contains((int) second, (int) first));
+
         // The state of all is not shown with a part missing.
         by("root").get(API + "properties?revision=" + first).then().statusCode(410);
         by("olga").get(API + "properties?application=orders&revision=" + first).then().statusCode(410);
@@ -139,9 +144,42 @@ class NeighboursTest {
         HttpURLConnection watch = (HttpURLConnection) URI.create("http://localhost:" + RestAssured.port + API + "watch").toURL()
                 .openConnection();
         watch.setRequestProperty("Accept", "text/event-stream");
-        watch.setRequestProperty("Authorization",
-                "Basic " + Base64.getEncoder().encodeToString((user + ":" + user).getBytes(StandardCharsets.UTF_8)));
+        watch.setRequestProperty("Authorization", basic(user));
         return watch;
+    }
+
+    @Test
+    void stalledExportsOfATeamBlockNeitherAnotherTeamNorTheBackup() throws IOException {
+        // given 9 MB of shared values, and two exports of them that Olga does not read
+        List<String> names = IntStream.range(0, 150).mapToObj(i -> "large." + i).toList();
+        names.forEach(name -> store.put(name, "x".repeat(60_000)));
+        try (Socket one = stalledExport("olga"); Socket two = stalledExport("olga")) {
+            assertThat(List.of(one.getInputStream().read(), two.getInputStream().read())).containsOnly((int) 'H');
+
+            // then her team gets no third one, but all small responses, and the others get large ones
+            by("otto").get(API + "export").then().statusCode(429);
+            by("otto").get(API + "export?application=orders").then().statusCode(200);
+            by("otto").get(API + "proposals").then().statusCode(200);
+            try (Socket third = stalledExport("bill")) {
+                assertThat(new String(third.getInputStream().readNBytes(12), StandardCharsets.UTF_8)).endsWith("200");
+                by("root").get(API + "backup").then().statusCode(200);
+            }
+        } finally {
+            names.forEach(store::delete);
+        }
+    }
+
+    private static Socket stalledExport(String user) throws IOException {
+        Socket socket = new Socket();
+        socket.setReceiveBufferSize(4_096);
+        socket.connect(new InetSocketAddress("localhost", RestAssured.port));
+        socket.getOutputStream().write(("GET " + API + "export HTTP/1.1\r\nHost: localhost\r\nAuthorization: " + basic(user)
+                + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+        return socket;
+    }
+
+    private static String basic(String user) {
+        return "Basic " + Base64.getEncoder().encodeToString((user + ":" + user).getBytes(StandardCharsets.UTF_8));
     }
 
     @Test

@@ -2,10 +2,12 @@ package io.quarkiverse.raftconfig.rest.monitoring;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -16,12 +18,14 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.rest.OtherExtensionsTest;
 import io.quarkiverse.raftconfig.testing.Chapter;
+import io.restassured.specification.RequestSpecification;
 
 /** An application with a registry has the metrics that {@code docs/reference/metrics.md} lists. */
 @Tag("applications")
 @Chapter(of = OtherExtensionsTest.class)
 public class MetricsChapter {
     private static final Path PAGE = Path.of("../../docs/reference/metrics.md");
+    private static final String PROPERTY = "/raft-config/v1/properties/size";
     private static final Pattern DOCUMENTED = Pattern.compile("`(raft\\.config\\.[a-z.]+)`(?=[^|]*\\| )");
     private static final Pattern SCRAPED = Pattern.compile(
             "^(raft_config_\\w+?)(_total|_bytes|_days|_seconds_(count|sum|max))?[{ ]",
@@ -39,6 +43,8 @@ public class MetricsChapter {
         // given a node that has written, read and taken a snapshot
         given().contentType("text/plain").body("1").put("/raft-config/v1/properties/shop.a").then().statusCode(201);
         given().get("/raft-config/v1/properties/shop.a").then().statusCode(200);
+        ofApplication("billing").contentType("text/plain").body("1").put(PROPERTY).then().statusCode(201);
+        await().atMost(Duration.ofMinutes(1)).until(() -> scraped().contains("application=\"billing\""));
         String node = given().get("/raft-config/v1/status").header("Raft-Config-Node");
         given().contentType("application/json").body("{\"nodeId\": \"" + node + "\"}").post("/raft-config/v1/snapshots").then()
                 .statusCode(200);
@@ -51,6 +57,21 @@ public class MetricsChapter {
         assertThat(documented).containsAll(OF_OTHERS);
         documented.removeAll(OF_OTHERS);
         assertThat(names).isEqualTo(documented);
+    }
+
+    @Test
+    void anApplicationHasASizeAsLongAsItHasProperties() {
+        ofApplication("orders").contentType("text/plain").body("x".repeat(1_000)).put(PROPERTY).then().statusCode(201);
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(scraped())
+                .containsPattern("raft_config_application_size_bytes\\{.*application=\"orders\".*} 1\\d{3}\\b"));
+
+        ofApplication("orders").delete(PROPERTY).then().statusCode(200);
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(scraped()).doesNotContain("application=\"orders\""));
+    }
+
+    private static RequestSpecification ofApplication(String application) {
+        return given().queryParam("application", application);
     }
 
     @Test

@@ -67,14 +67,14 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
      * Whose share a request for the names with this prefix uses: that of the login, and that of their application. Without
      * one, it is the application of the caller's team, if there is only one.
      */
-    public SharedPermits.Holder holderFor(String prefix) {
-        String owner = PropertyOwners.below(prefix);
+    public SharedPermits.Account accountFor(String prefix) {
+        String owner = PropertyOwners.ofPrefix(prefix);
         Set<String> applications = owner == null || owner.equals(PropertyOwners.SHARED)
                 ? rights.applications().byName().keySet()
                 : Set.of(owner);
         boolean isAdmin = rights.have(Right.ADMIN);
         // An administrator must get through when the application has used up its share.
-        return new SharedPermits.Holder(isAdmin || applications.size() != 1 ? Set.of(name)
+        return new SharedPermits.Account(isAdmin || applications.size() != 1 ? Set.of(name)
                 : Set.copyOf(List.of(name, ParsedName.withProfile(applications.iterator().next(), ""))), isAdmin);
     }
 

@@ -1,15 +1,30 @@
 package io.quarkiverse.raftconfig.rest.access;
 
+import java.util.Set;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 
 /**
  * The property names that a list or a watch shows, by its prefix and the rights of its caller.
  *
  * @param filter for the names with the prefix; null if the caller may read them all
+ * @param owners of these names, as in {@link PropertyOwners}; null for any
  */
-public record PropertySelection(String prefix, @Nullable Predicate<String> filter) {
+public record PropertySelection(String prefix, @Nullable Predicate<String> filter, @Nullable Set<String> owners) {
+    /** All names with this prefix. */
+    public static PropertySelection of(String prefix) {
+        String owner = PropertyOwners.ofPrefix(prefix);
+        return new PropertySelection(prefix, null, owner == null ? null : Set.of(owner));
+    }
+
+    /** {@code state} with a history that goes back as far as it does for these names. */
+    public ClientVisibleState narrow(ClientVisibleState state) {
+        return owners == null ? state : state.narrowedTo(owners);
+    }
 
     public boolean has(String name) {
         return name.startsWith(prefix) && (filter == null || filter.test(name));

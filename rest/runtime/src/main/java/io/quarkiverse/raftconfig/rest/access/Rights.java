@@ -3,14 +3,17 @@ package io.quarkiverse.raftconfig.rest.access;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 
 /**
  * Decides what a caller may do, by property name; {@link Caller} rejects the rest. Names are compared as they are
@@ -115,13 +118,21 @@ public final class Rights {
     @Nullable
     PropertySelection select(String prefix) {
         if (coverAll(Right.READ, prefix)) {
-            return new PropertySelection(prefix, null);
+            return PropertySelection.of(prefix);
         } else if (!applications.isReadableShared(prefix)) {
             return null;
         }
         return new PropertySelection(prefix,
                 name -> applications.isReadableShared(name)
-                        || readable.stream().anyMatch(own -> ParsedName.isBelow(own, name)));
+                        || readable.stream().anyMatch(own -> ParsedName.isBelow(own, name)),
+                readableOwners());
+    }
+
+    /** Null if a prefix of the caller covers the names of any application. */
+    private @Nullable Set<String> readableOwners() {
+        List<@Nullable String> owners = readable.stream().<@Nullable String> map(PropertyOwners::ofPrefix).toList();
+        return owners.contains(null) ? null
+                : PropertyOwners.readWith(Stream.concat(owners.stream(), applications.sharedProfiles().stream()));
     }
 
     /** Whether the property is only for admins, and the caller is none. A team may change its own log levels. */

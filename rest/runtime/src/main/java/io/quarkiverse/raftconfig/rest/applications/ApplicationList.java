@@ -34,7 +34,7 @@ import io.smallrye.mutiny.Uni;
 /** Lists the running applications, and those that don't run or can't start. */
 public record ApplicationList(Node node, ApplicationTokens tokens, StoreLimits limits) {
 
-    /** As the alert for a store that is nearly full. */
+    /** The same threshold as in k8s/monitoring/alerts.yaml. */
     private static final double NEARLY_FULL = 0.9;
 
     public Uni<ResponseBuilder> read(ApiCall call) {

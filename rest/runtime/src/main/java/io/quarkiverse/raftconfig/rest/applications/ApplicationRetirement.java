@@ -75,14 +75,16 @@ public record ApplicationRetirement(Node node, ConfigClient client, WriteRespons
 
     private Uni<ResponseBuilder> write(WriteRequest request, String application, ClientVisibleState state) {
         String prefix = ParsedName.withProfile(application, "");
-        if (request.matchedRevision() >= 0 && !state.isAsAt(request.matchedRevision(), prefix)) {
+        if (request.matchedRevision() >= 0 && !state.isUnchangedBelow(request.matchedRevision(), prefix)) {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }
         // Without an idempotency key: a repeated request finds nothing more to remove.
         Transaction transaction = new Transaction(request.caller().name(),
                 request.commentOrDefault(request.comment(), "Retirement of " + application), null, List.of());
         return client
-                .write(request.write(new RetirementWrite(application), transaction.expecting(state.revision()).below(prefix))
+                .write(request
+                        .write(new RetirementWrite(application),
+                                transaction.expecting(state.revision()).withExpectedPrefix(prefix))
                         .with(Write.Option.AFTER_READ))
                 .flatMap(written -> {
                     ObjectNode view = view(application, state, request);

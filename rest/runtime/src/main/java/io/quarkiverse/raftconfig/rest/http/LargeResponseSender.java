@@ -39,17 +39,17 @@ final class LargeResponseSender {
     }
 
     /** Sends a body of bytes. Completes when it is sent; Quarkus REST then ends the response. Fails if nothing was sent. */
-    Uni<ResponseBuilder> send(RoutingContext request, SharedPermits.Holder holder, Supplier<ResponseBuilder> response) {
+    Uni<ResponseBuilder> send(RoutingContext request, SharedPermits.Account account, Supplier<ResponseBuilder> response) {
         Context context = request.vertx().getOrCreateContext();
         return Uni.createFrom().deferred(() -> {
-            if (!permits.tryAcquire(holder)) {
+            if (!permits.tryAcquire(account)) {
                 throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS,
-                        "This node already sends " + AT_ONCE + " large responses, the maximum. Retry later");
+                        "This node is sending too many large responses. Retry later");
             }
             // A client that disconnects cancels this. Memoizing keeps the permit until the response in memory is complete.
             return Uni.createFrom().item(response).runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
                     .emitOn(task -> context.runOnContext(on -> task.run())).flatMap(made -> write(request, made))
-                    .onTermination().invoke(() -> permits.release(holder)).memoize().indefinitely();
+                    .onTermination().invoke(() -> permits.release(account)).memoize().indefinitely();
         });
     }
 

@@ -49,14 +49,14 @@ public final class Responses {
      * For a response with bytes that may be as large as the store: only a few are sent at a time. It is made on a worker
      * thread.
      */
-    public Uni<ResponseBuilder> large(ApiCall call, SharedPermits.Holder holder, Supplier<ResponseBuilder> response) {
-        return large.send(call.context(), holder, response);
+    public Uni<ResponseBuilder> large(ApiCall call, SharedPermits.Account account, Supplier<ResponseBuilder> response) {
+        return large.send(call.context(), account, response);
     }
 
-    /** As {@link #large} if it has more than a page may have. A smaller one is made on this thread, and has no limit. */
-    public Uni<ResponseBuilder> ofSize(long bytes, ApiCall call, SharedPermits.Holder holder,
+    /** As {@link #large} if {@code bytes} exceeds the size of a page. A smaller response is made on this thread. */
+    public Uni<ResponseBuilder> ofSize(long bytes, ApiCall call, SharedPermits.Account account,
             Supplier<ResponseBuilder> response) {
-        return bytes > PropertyViews.PAGE_BYTES ? large(call, holder, response) : Uni.createFrom().item(response);
+        return bytes > PropertyViews.PAGE_BYTES ? large(call, account, response) : Uni.createFrom().item(response);
     }
 
     /** Callers without the right must not learn anything about the cluster, so these responses lack its headers. */

@@ -131,7 +131,8 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         List<Change> all = Stream.concat(diff.changes().stream(), confirmed.stream()).toList();
         return request
                 .write(ImportWrite.KIND,
-                        request.transaction(comment, all).expecting(before.revision()).below(file.options().prefix()))
+                        request.transaction(comment, all).expecting(before.revision())
+                                .withExpectedPrefix(file.options().prefix()))
                 .withImportSafeguards(file.options().safeguards().withOverrides(overrides));
     }
 

@@ -132,12 +132,12 @@ public final class PropertyFiles {
         // With the parameter, each format has a URL of its own.
         int representation = named == null || (isOfFlags && format == FileFormat.YAML) ? format.representation() : 0;
         return client.read(options).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(whole -> {
-            ClientVisibleState state = whole.narrowedTo(prefix);
+            ClientVisibleState state = selection.narrow(whole);
             ConfigTable table = state.permanentAt(PropertyReads.at(revision, state).revision());
             List<Property> properties = exported(table, application, selection.prefix(), selection::has);
             Predicate<String> isSecret = secretsIn(table, application);
             long size = properties.stream().mapToLong(it -> PropertyViews.sizeBytes(it, names)).sum();
-            return responses.ofSize(size, call, Caller.of(call).holderFor(prefix), () -> {
+            return responses.ofSize(size, call, Caller.of(call).accountFor(prefix), () -> {
                 String text = isOfFlags ? FlagdFile.of(properties, isSecret).write(format) : format.write(properties, isSecret);
                 return Response.ok(text.getBytes(StandardCharsets.UTF_8), format.type().withCharset("UTF-8")).header("ETag",
                         ETags.of(table.revision(), representation));
@@ -287,9 +287,8 @@ public final class PropertyFiles {
 
     /**
      * Computes the changes from the current state, and writes them only if the names below its prefix are still the same.
-     * Otherwise an import
-     * with {@code If-Match: *} is computed again. It can't be made twice, because an attempt that fails with
-     * {@link RevisionMismatch} has changed nothing.
+     * Otherwise an import with {@code If-Match: *} is computed again. It can't be made twice, because an attempt that fails
+     * with {@link RevisionMismatch} has changed nothing.
      */
     private Uni<ResponseBuilder> write(Import file) {
         WriteRequest request = file.request();
@@ -358,12 +357,12 @@ public final class PropertyFiles {
 
     /**
      * Handles an import whose base revision is no longer in the history. It can only succeed as the repetition of an import
-     * that was made with the same key.
+     * that the next revision has made with the same key.
      */
     private Uni<ResponseBuilder> repeated(Import file, WriteRequest request, ClientVisibleState state) {
-        long done = client.writer().revisionMadeBy(request.write(ImportWrite.KIND,
-                request.transaction(null, List.of()).expecting(request.matchedRevision()).below(file.options().prefix())));
-        if (done == 0) {
+        long done = request.matchedRevision() + 1;
+        if (!client.writer().hasMadeNextRevision(
+                request.write(ImportWrite.KIND, request.transaction(null, List.of()).expecting(request.matchedRevision())))) {
             throw new RevisionMismatch(Outcome.WHOLE_STATE, state.revision());
         }
         ImportDraft draft = ImportDraft.ofWholeFile(file, new ConfigTable(done, Collections.emptyNavigableMap()),

@@ -54,7 +54,7 @@ public final class BackupOperations {
             throw Problem.conflict("This node has only the properties of its application. Take the backup from a member");
         }
         return Caller.of(call).audited("take a backup", client.backup(call.readOptions())
-                .flatMap(backup -> responses.large(call, Caller.of(call).holderFor(""), () -> file(backup))));
+                .flatMap(backup -> responses.large(call, Caller.of(call).accountFor(""), () -> file(backup))));
     }
 
     public Uni<ResponseBuilder> restore(ApiCall call) {

@@ -55,7 +55,7 @@ public final class HistoryReads {
         call.checks().name("name", name);
         int limit = call.limit();
         PageCursor cursor = call.cursor();
-        return read(call, name).map(state -> {
+        return read(call, PropertySelection.of(name)).map(state -> {
             List<Revision> revisions = state.historyOf(name);
             PlannedChange planned = state.planOf(name);
             Optional<Proposal> proposal = state.proposals().stream().filter(it -> it.names().contains(name)).findFirst();
@@ -82,7 +82,7 @@ public final class HistoryReads {
         String by = Objects.requireNonNullElse(call.get("by"), "").toLowerCase(Locale.ROOT);
         Instant since = time(call, "since", Instant.MIN);
         Instant until = time(call, "until", Instant.MAX);
-        return read(call, prefix).map(state -> {
+        return read(call, selection).map(state -> {
             ObjectNode view = Json.object();
             Stream<Entry> revisions = before(cursor,
                     state.newestFirst().takeWhile(it -> it.revision() >= state.oldestRevision()))
@@ -95,9 +95,8 @@ public final class HistoryReads {
         });
     }
 
-    /** With the history of the application that the names with this prefix belong to. */
-    private Uni<ClientVisibleState> read(ApiCall call, String prefix) {
-        return client.read(call.readOptions()).map(state -> state.narrowedTo(prefix));
+    private Uni<ClientVisibleState> read(ApiCall call, PropertySelection selection) {
+        return client.read(call.readOptions()).map(selection::narrow);
     }
 
     private static Instant time(ApiCall call, String name, Instant otherwise) {
@@ -110,7 +109,7 @@ public final class HistoryReads {
         Caller caller = Caller.of(call);
         PropertySelection selection = caller.select(call.storedPrefix());
         Long revision = call.checks().revision("revision", number);
-        return read(call, selection.prefix()).map(state -> {
+        return read(call, selection).map(state -> {
             Revision found = state.findRevision(Objects.requireNonNull(revision));
             if (found == null && (revision == 0 || revision > state.revision() || client.scope() != null)) {
                 throw noSuchRevision(revision, state);
@@ -131,7 +130,7 @@ public final class HistoryReads {
         if (call.get("from") == null) {
             call.checks().addViolation("from", "is required: the first revision");
         }
-        return read(call, selection.prefix()).flatMap(state -> {
+        return read(call, selection).flatMap(state -> {
             long from = Objects.requireNonNull(first);
             long to = second == null ? state.revision() : second;
             if (Math.max(from, to) > state.revision()) {
@@ -140,7 +139,7 @@ public final class HistoryReads {
             List<PropertyChange> changes = state.diff(from, to, selection.prefix(), names::isSecret).stream()
                     .filter(it -> selection.has(it.name())).toList();
             return responses.ofSize(PropertyViews.sizeBytes(changes, names), call,
-                    Caller.of(call).holderFor(selection.prefix()),
+                    Caller.of(call).accountFor(selection.prefix()),
                     () -> difference(from, to, changes));
         });
     }

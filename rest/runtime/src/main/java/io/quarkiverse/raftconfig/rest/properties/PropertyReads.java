@@ -52,9 +52,9 @@ public final class PropertyReads {
         PropertySelection selection = Caller.of(call).select(prefix);
         ReadOptions options = call.readOptions();
         // The cursor may be from another node, and this one may not have its revision yet.
-        Uni<ConfigTable> table = cursor == null ? client.read(options).map(state -> at(revision, state.narrowedTo(prefix)))
+        Uni<ConfigTable> table = cursor == null ? client.read(options).map(state -> at(revision, selection.narrow(state)))
                 : client.read(ReadOptions.LOCAL.withMinRevision(cursor.revision()).withTimeout(options.timeout()))
-                        .map(state -> state.narrowedTo(prefix).at(cursor.revision()));
+                        .map(state -> selection.narrow(state).at(cursor.revision()));
         return table.map(it -> page(call, selection, limit, cursor, it));
     }
 

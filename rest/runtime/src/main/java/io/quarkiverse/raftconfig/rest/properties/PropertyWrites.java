@@ -88,7 +88,8 @@ public final class PropertyWrites {
         List<Change> changes = changes(body, call.checks());
         String prefix = stored.apply("");
         call.throwIfInvalid();
-        return write(request, transaction(request, null, changes).expecting(request.matchedRevision()).below(prefix),
+        return write(request,
+                transaction(request, null, changes).expecting(request.matchedRevision()).withExpectedPrefix(prefix),
                 completed -> writeResponses.changed(request, completed, Json.object()));
     }
 
@@ -104,7 +105,8 @@ public final class PropertyWrites {
                 Stream.concat(body.success().stream(), body.failure().stream()).map(Change::name).toList());
         call.throwIfInvalid();
         Transaction transaction = transaction(request, body.comment(), body.success())
-                .comparing(body.compare(), body.failure()).expecting(request.matchedRevision()).below(stored.apply(""));
+                .comparing(body.compare(), body.failure()).expecting(request.matchedRevision())
+                .withExpectedPrefix(stored.apply(""));
         return write(request, transaction, completed -> writeResponses.changed(request, completed,
                 Json.object().put("succeeded", completed.applied().succeeded())));
     }

@@ -80,7 +80,7 @@ public final class ProposalOperations {
         return client.read(call.readOptions()).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(state -> {
             List<Proposal> open = state.proposals().stream().filter(isShown).toList();
             long size = open.stream().mapToLong(it -> sizeBytes(it, state)).sum();
-            return responses.ofSize(size, call, Caller.of(call).holderFor(prefix), () -> {
+            return responses.ofSize(size, call, Caller.of(call).accountFor(prefix), () -> {
                 ObjectNode view = Json.object().put("revision", state.revision());
                 ArrayNode list = view.putArray("proposals");
                 open.forEach(it -> list.add(withFailedTrial(PropertyViews.proposal(it, state, names), it.revision())));
@@ -137,7 +137,7 @@ public final class ProposalOperations {
         return client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())).flatMap(state -> {
             Proposal proposal = approvable(number, prefix, caller, state);
             Transaction approval = request.transaction(comment(proposal), List.of())
-                    .expecting(request.matchedRevision()).below(prefix);
+                    .expecting(request.matchedRevision()).withExpectedPrefix(prefix);
             String lasts = proposal.options().trial();
             TrialReport trial = lasts == null ? null
                     : new TrialReport(Objects.requireNonNull(RequestTimeout.duration(lasts)), leaveOut, acceptsUnjudged,

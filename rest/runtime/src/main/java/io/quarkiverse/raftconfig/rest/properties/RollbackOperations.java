@@ -56,7 +56,7 @@ public final class RollbackOperations {
         Transaction transaction = request.transaction(
                 request.commentOrDefault(request.commentOr(comment), RollbackWrite.defaultComment(toRevision)), List.of());
         Write write = request.write(new RollbackWrite(toRevision, prefix),
-                transaction.expecting(request.matchedRevision()).below(prefix));
+                transaction.expecting(request.matchedRevision()).withExpectedPrefix(prefix));
         // The response may be as large as an import.
         return client.write(write).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()))
                 .flatMap(completed -> completed.proposal() == null

@@ -100,7 +100,7 @@ public final class SpringReads {
             Supplier<ResponseBuilder> response = () -> Response
                     .ok(Json.bytes(sources.view(shown, dialect, address == Address.LENIENT)), type);
             long size = shown.properties().values().stream().mapToLong(it -> it.name().length() + it.value().length()).sum();
-            return responses.ofSize(size, call, Caller.of(call).holderFor(""), response);
+            return responses.ofSize(size, call, Caller.of(call).accountFor(""), response);
         });
     }
 

@@ -66,7 +66,7 @@ public final class WatchReads {
     /** Completes at the end of the stream; Quarkus REST then ends the response. Fails if the watch can't start. */
     private Uni<ResponseBuilder> stream(Caller caller, PropertySelection selection, WatchParameters parameters,
             RoutingContext request) {
-        WatchCursor watch = client.open(parameters, caller.holderFor(selection.prefix()));
+        WatchCursor watch = client.open(parameters.ofOwners(selection.owners()), caller.accountFor(selection.prefix()));
         Context context = request.vertx().getOrCreateContext();
         EventStream stream = new EventStream(request, context, watch, selection, encoder, rules, intervals,
                 caller.credentialsExpireAtSeconds());

@@ -20,8 +20,8 @@ class EventEncoderTest {
         EventEncoder texts = new EventEncoder(NameRules.DEFAULTS);
         for (int length : new int[] { 1, 6 << 20, 1, 6 << 20 }) {
             Revision revision = revision(length);
-            assertThat(texts.change(revision, new PropertySelection("", null)))
-                    .isSameAs(texts.change(revision, new PropertySelection("", null)));
+            assertThat(texts.change(revision, PropertySelection.of("")))
+                    .isSameAs(texts.change(revision, PropertySelection.of("")));
         }
     }
 
