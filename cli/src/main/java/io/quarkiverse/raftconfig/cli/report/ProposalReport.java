@@ -14,16 +14,21 @@ public final class ProposalReport {
         List<String> lines = new ArrayList<>(ChangeLines.ofRevision("Proposal", proposal));
         add(lines, "It retires the application ", proposal.at("retires"));
         add(lines, "It is tried first, for ", proposal.at("trial"));
-        add(lines, "It begins at or after ", proposal.at("begins"));
-        add(lines, "It ends at or after ", proposal.at("ends"));
+        addTime(lines, "It begins ", proposal.at("begins"));
+        addTime(lines, "It ends ", proposal.at("ends"));
         add(lines, "Its last trial has failed: ", proposal.at("failedTrial").at("reason"));
         if (proposal.has("needsAdminFor")) {
-            lines.add("! Only an administrator can approve it.");
+            lines.add("! Its approver must be an administrator, unless a team only changes its own log levels.");
         }
         if (proposal.isTrue("outdated")) {
             lines.add("! It can only be rejected, because one of its properties has changed since.");
         }
         return lines;
+    }
+
+    /** @param time such as {@code 2026-12-27T00:00:00Z}, or a duration such as {@code 10m} */
+    private static void addTime(List<String> lines, String words, Json time) {
+        add(lines, words + (time.text().contains("T") ? "at " : "after "), time);
     }
 
     private static void add(List<String> lines, String words, Json detail) {
