@@ -190,6 +190,14 @@ final class StateModel extends Invariant {
         decide(command.write());
     }
 
+    /** From the feature level with marks on, a caller that holds few keys gets more from a reserve of a quarter. */
+    private boolean hasRoomForKeyOf(String caller, Transaction.Stamp stamp) {
+        long held = keys.keySet().stream().filter(it -> it.get(0).equals(caller)).count();
+        long left = stamp.keysMax() + Math.max(1, stamp.keysMax() / 4) - keys.size();
+        return keys.size() < stamp.keysMax()
+                || (stamp.secrecy() != Transaction.Secrecy.UNMARKED && held < keys.size() && held < 2 * left);
+    }
+
     private void forgetSessions(Transaction.Stamp stamp) {
         while (!sessions.isEmpty()) {
             Map.Entry<Long, Made> oldest = sessions.entrySet().iterator().next();
@@ -214,7 +222,7 @@ final class StateModel extends Invariant {
             List<String> full = named ? List.of(ownerEnd < 0 ? "" : key.substring(0, ownerEnd), key.substring(ownerEnd + 1))
                     : List.of(command.by(), key);
             if (keys.containsKey(full) || (named && keys.containsKey(List.of("", full.get(1))))
-                    || keys.size() >= command.stamp().keysMax()) {
+                    || !hasRoomForKeyOf(full.get(0), command.stamp())) {
                 return;
             }
             keys.put(full, timeMillis);

@@ -171,9 +171,9 @@ class RestoreTest {
 
     @Test
     void aStateOfALaterFormatIsNotBegun() {
-        byte[] later = CommandCodec.encode(new RestorePart("r", 0, 1, 1, 1, new byte[] { 8 }));
+        byte[] later = CommandCodec.encode(new RestorePart("r", 0, 1, 1, 1, new byte[] { 9 }));
         assertThatThrownBy(() -> CommandCodec.decode(later)).isInstanceOf(MalformedStateException.class)
-                .hasMessageContaining("state of format version 8");
+                .hasMessageContaining("state of format version 9");
     }
 
     @Test
