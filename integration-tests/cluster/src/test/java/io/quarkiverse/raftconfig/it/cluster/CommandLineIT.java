@@ -292,7 +292,7 @@ class CommandLineIT {
             SHELL.set("RAFT_CONFIG_NEW_URL", StoreMembers.urls(empty.replicas()));
             SHELL.run("raft-config set kept yes --app archive --force").success();
             String page = block("how-to/operations.md", "Take a backup", 0)
-                    + block("how-to/operations.md", "Restore a backup", 0);
+                    + block("how-to/operations.md", "Restore a backup", 1);
 
             assertThat(SHELL.run(AS_ADMIN + page).success()).contains("Saved revision", "Restored revision", " of orders");
 
