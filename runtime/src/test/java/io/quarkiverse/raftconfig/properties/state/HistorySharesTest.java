@@ -139,6 +139,24 @@ class HistorySharesTest {
     }
 
     @Test
+    void aRestoredBackupHasTheHistoryOfEachApplication() {
+        store.write(put("%billing.x", "1"));
+        store.write(put("%billing.x", "2"));
+        writeOrders(10, "1");
+
+        ConfigState restored = new ConfigState();
+        long index = 0;
+        for (RestorePart part : Backup.of(store.published(), "", "", 0).parts("restore")) {
+            restored.apply(++index, CommandCodec.encode(part));
+        }
+        restored.publish();
+
+        ClientVisibleState state = restored.published().visible();
+        assertThat(state.narrowedTo("%billing.").at(1).get("%billing.x")).map(Property::value).hasValue("1");
+        assertThat(state.narrowedTo("%orders.").oldestRevision()).isEqualTo(10);
+    }
+
+    @Test
     void applicationsThatAreLongGoneAreForgotten() {
         for (int i = 0; i < HistoryTrimmer.OWNERS_MAX + 3; i++) {
             store.write(put("%app" + i + ".x", "1"));
