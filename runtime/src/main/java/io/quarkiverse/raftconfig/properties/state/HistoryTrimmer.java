@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Decides what a full {@link History} drops. That depends only on the history and on the command. Part of the format.
  * <p>
  * If it knows several applications, the owner that uses most loses its oldest changes. So an application that writes a lot only
- * shortens its own history. With one application, the oldest changes go first, whoever owns them. So do those that are too old.
+ * shortens its own history. With one application, the oldest changes are dropped first. Changes that are too old are always
+ * dropped.
  *
  * @param nowMillis the log's time
  * @param isByOwner false below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#SHARES}: the oldest revision is dropped

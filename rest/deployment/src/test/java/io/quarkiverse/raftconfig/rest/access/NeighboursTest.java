@@ -79,11 +79,11 @@ class NeighboursTest {
 
         ordersFillsTheHistory();
         importFee(eTag, "key").then().statusCode(200).body("revision", equalTo((int) imported));
-        importFee(eTag, "another key").then().statusCode(412);
+        importFee(eTag, "another-key").then().statusCode(412);
     }
 
     private static Response importFee(String eTag, String key) {
-        return byBill().header("If-Match", eTag).header("Idempotency-Key", key.replace(' ', '-')).contentType("text/plain")
+        return byBill().header("If-Match", eTag).header("Idempotency-Key", key).contentType("text/plain")
                 .body("fee=3").post(API + "import");
     }
 

@@ -64,8 +64,8 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
     }
 
     /**
-     * Whose share a request for the names with this prefix uses: that of the login, and that of their application. Without
-     * one, it is the application of the caller's team, if there is only one.
+     * A request counts towards the share of its login, and towards that of the application that owns {@code prefix}. If no
+     * application owns it, and the caller has rights for exactly one application, the request counts for that one.
      */
     public SharedPermits.Account accountFor(String prefix) {
         String owner = PropertyOwners.ofPrefix(prefix);
