@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
+import io.quarkiverse.raftconfig.properties.state.TrialConflicts;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
@@ -113,9 +113,10 @@ public final class TrialBeforeWrite {
         long proposal = ApprovalWrite.proposalOf(pending.write);
         FeedFrame.About about = new FeedFrame.About(names, transaction.by(), node.status().identity().nodeId().value(),
                 duration.toMillis(), proposal, "");
+        TrialConflicts conflicts = new TrialConflicts(names, revision);
         CoordinatedTrial trial = begin(node,
                 new CoordinatedTrial.Values(about, revision, encoded(transaction), leftOut, acceptsUnjudged,
-                        () -> TrialOverlay.isOvertaken(names, revision, node.state().visible()), progress));
+                        () -> conflicts.existIn(node.state().visible()), progress));
         return trial.verdict().thenComposeAsync(verdict -> {
             if (!verdict.isAgreed()) {
                 hasFailed = true;

@@ -1,13 +1,9 @@
 package io.quarkiverse.raftconfig.properties.state;
 
-import java.util.Collection;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
@@ -22,6 +18,7 @@ public final class TrialOverlay {
     private List<Change> tried = List.of();
     /** The revision of the state to which the values apply. */
     private long revision;
+    private TrialConflicts conflicts = new TrialConflicts(List.of(), 0);
     /** How often the tried values have changed. */
     private int changes;
 
@@ -33,6 +30,7 @@ public final class TrialOverlay {
      */
     public synchronized void begin(List<Change> values, long revision, DecryptedState stored) {
         this.revision = revision;
+        conflicts = new TrialConflicts(values.stream().map(Change::name).toList(), revision);
         change(List.copyOf(values), stored);
     }
 
@@ -65,36 +63,12 @@ public final class TrialOverlay {
     }
 
     private StateWithTrial see(DecryptedState stored) {
-        if (!tried.isEmpty() && isOvertaken(tried.stream().map(Change::name).toList(), revision, stored)) {
+        if (!tried.isEmpty() && conflicts.existIn(stored)) {
             tried = List.of();
             changes++;
         }
         // Each state of a trial has the same properties for its values, so that live values are not read again.
         HypotheticalState untried = new HypotheticalState(stored.shown(), revision);
         return new StateWithTrial(stored, tried.isEmpty() ? null : untried.after(tried), changes);
-    }
-
-    /**
-     * Whether somebody has written one of these properties since {@code revision}, or another part of the same list or map. Any
-     * write counts if the history no longer shows what it has changed.
-     */
-    public static boolean isOvertaken(Collection<String> names, long revision, ClientVisibleState now) {
-        if (now.revision() <= revision) {
-            return false;
-        }
-        ClientVisibleState own = now.narrowedTo(PropertyOwners.ofAll(names));
-        if (!own.reaches(revision)) {
-            return true;
-        }
-        NavigableSet<String> roots = new TreeSet<>();
-        names.forEach(name -> roots.add(ParsedName.of(name).root()));
-        return own.changedAfter(revision).stream().anyMatch(written -> isPart(written, roots));
-    }
-
-    private static boolean isPart(String written, NavigableSet<String> roots) {
-        String root = ParsedName.of(written).root();
-        String below = roots.ceiling(root + ".");
-        return ParsedName.of(root).beginnings().stream().anyMatch(roots::contains)
-                || (below != null && below.startsWith(root + "."));
     }
 }

@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
+import io.quarkiverse.raftconfig.properties.state.TrialConflicts;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
 /** One trial of a value, as its coordinator carries it out. */
@@ -38,6 +38,7 @@ final class Experiment {
     private final int process;
     private final TrialCoordinator coordinator;
     private final Expectation unchanged;
+    private final TrialConflicts conflicts;
     /** Without customers, an instance does not notice how bad a value is. */
     final boolean isIdle;
     private boolean isWriting;
@@ -68,6 +69,7 @@ final class Experiment {
         this.revision = node.state().revision();
         this.before = node.state().find(World.NAME);
         this.unchanged = before == null ? Expectation.absent() : Expectation.revision(before.revision());
+        this.conflicts = new TrialConflicts(List.of(World.NAME), revision);
         this.beganAtMillis = world.now();
         this.coordinator = new TrialCoordinator(world.now(), trial, revision, Bytes.wrap(new byte[] { 1 }), List.of(),
                 new FeedFrame.About(List.of(World.NAME), "ann", node.name,
@@ -92,7 +94,7 @@ final class Experiment {
         }
         FeedFrame.Try next = coordinator.next(world.now(), node.participant.tally(world.now(), trial));
         TrialCoordinator.Verdict verdict = coordinator.verdict();
-        if (TrialOverlay.isOvertaken(List.of(World.NAME), revision, node.state().visible()) && !isWriting) {
+        if (conflicts.existIn(node.state().visible()) && !isWriting) {
             end("overtaken", 0);
         } else if (verdict != null && verdict.reason() != Reason.AGREED) {
             end(verdict.reason().toString(), 0);

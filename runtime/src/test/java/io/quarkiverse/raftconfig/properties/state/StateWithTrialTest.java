@@ -9,9 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial.Version;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -88,17 +90,50 @@ class StateWithTrialTest {
 
         store.write(put(written, "2"));
 
-        assertThat(TrialOverlay.isOvertaken(List.of(tried), revision, store.visible())).isEqualTo(isOvertaken);
+        assertThat(new TrialConflicts(List.of(tried), revision).existIn(store.visible())).isEqualTo(isOvertaken);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 0, 2 })
+    void aTrialOutlastsTheHistory(int kept) {
+        // given a trial
+        store.keepRevisions(kept);
+        store.write(put("fee", "1"));
+        begin(put("fee", "2"));
+
+        // when another property is written more often than the history holds, whether the application reads meanwhile or not
+        for (int i = 0; i < 10; i++) {
+            store.write(put("limit", "" + i));
+            if (i < 5) {
+                seen();
+            }
+        }
+
+        // then the trial goes on
+        assertThat(values(seen().properties())).containsExactly("fee=2", "limit=9");
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "tags[0], a", "tags[0], b", "tags[0], ", "tags[1], b" })
+    void aWriteThatTheHistoryHasDroppedStillEndsATrial(String name, @Nullable String value) {
+        store.keepRevisions(0);
+        store.write(put("tags[0]", "a"));
+        begin(put("tags[0]", "tried"));
+
+        store.write(value == null ? remove(name) : put(name, value));
+        store.write(put("limit", "9"));
+
+        assertThat(seen().hasTrial()).isFalse();
     }
 
     @Test
-    void anyWriteOvertakesATrialIfTheHistoryNoLongerShowsIt() {
+    void anyWriteOvertakesATrialIfNeitherTheHistoryNorAnEarlierStateShowsIt() {
         store.keepRevisions(0);
 
         store.write(put("limit", "9"));
 
-        assertThat(TrialOverlay.isOvertaken(List.of("fee"), 0, store.visible())).isTrue();
-        assertThat(TrialOverlay.isOvertaken(List.of("fee"), 1, store.visible())).isFalse();
+        assertThat(new TrialConflicts(List.of("fee"), 0).existIn(store.visible())).isTrue();
+        assertThat(new TrialConflicts(List.of("fee"), 1).existIn(store.visible())).isFalse();
     }
 
     @Test

@@ -67,8 +67,8 @@ class NoisyNeighbourIT {
 
         // when the others work alone, and then beside orders
         Percentiles alone = rounds();
+        var trial = CompletableFuture.supplyAsync(() -> tryOut(ORDERS, "600s"), threads);
         List<CompletableFuture<Void>> writers = startNoise();
-        var trials = CompletableFuture.runAsync(this::holdTrial, threads);
         long began = System.nanoTime();
         Percentiles beside = rounds();
         double perSecond = noise.get() * 1e9 / (System.nanoTime() - began);
@@ -76,7 +76,7 @@ class NoisyNeighbourIT {
                 .forEach(it -> assertThat(accepted(it.join()).path("trial").path("instances")).hasSize(1));
 
         // then all their requests have succeeded, while the trial of orders goes on and its history is full
-        assertThat(trials).isNotDone();
+        assertThat(trial).isNotDone();
         assertThat(accepted(ask(ORDERS, "GET", "revisions?limit=1", null)).path("oldestRevision").asLong()).isGreaterThan(1);
         stopNoise(writers);
         System.out.printf(Locale.ROOT, "alone: %s%nbeside %.0f writes a second: %s%n", alone, perSecond, beside);
@@ -111,14 +111,6 @@ class NoisyNeighbourIT {
                 noise.incrementAndGet();
             }
         }, threads)).limit(NOISY_CONNECTIONS).toList();
-    }
-
-    /** A trial ends with 412 when its own application has overflowed its history. Orders then starts the next one. */
-    private void holdTrial() {
-        while (isNoisy) {
-            Reply ended = tryOut(ORDERS, "600s");
-            assertThat(ended.status()).as(ended.body()).isEqualTo(412);
-        }
     }
 
     private void stopNoise(List<CompletableFuture<Void>> writers) {
