@@ -193,9 +193,9 @@ final class StateModel extends Invariant {
     /** From the feature level with marks on, a caller that holds few keys gets more from a reserve of a quarter. */
     private boolean hasRoomForKeyOf(String caller, Transaction.Stamp stamp) {
         long held = keys.keySet().stream().filter(it -> it.get(0).equals(caller)).count();
-        long left = stamp.keysMax() + Math.max(1, stamp.keysMax() / 4) - keys.size();
+        int left = stamp.keysMax() + Math.max(1, stamp.keysMax() / 4) - keys.size();
         return keys.size() < stamp.keysMax()
-                || (stamp.secrecy() != Transaction.Secrecy.UNMARKED && held < keys.size() && held < 2 * left);
+                || (stamp.secrecy() != Transaction.Secrecy.UNMARKED && held < keys.size() && held < 2L * left);
     }
 
     private void forgetSessions(Transaction.Stamp stamp) {
