@@ -64,6 +64,15 @@ class FailoverTest {
     }
 
     @Test
+    void aBusyStoreIsNotCalledUnreachable() {
+        a.answer(problem(429, "too-many-requests"));
+        b.answer(problem(503, "no-leader"));
+
+        assertThat(user.run("set", "x", "1", "--timeout", "300ms").failure(3))
+                .contains("has too many requests. Try again later. Nothing was changed").doesNotContain("not reachable");
+    }
+
+    @Test
     void theOutcomeStaysUnknownIfNoAddressCanReportIt() {
         a.answer(problem(504, "outcome-unknown"));
         b.answer(problem(503, "no-leader"));

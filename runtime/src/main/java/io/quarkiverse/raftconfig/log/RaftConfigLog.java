@@ -203,8 +203,8 @@ public interface RaftConfigLog extends BasicLogger {
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 4002, value = "Node %s: member %s came back without its former data directory. It does not remember "
-            + "its votes, so it can't vote. Restore its data directory. If that is lost, replace the member: send PUT "
-            + "/members with the present members, or set quarkus.raft-config.replace-lost-after.")
+            + "its votes, so it can't vote. Restore its data directory. If that is lost, add the member again with POST "
+            + "/members, or set quarkus.raft-config.replace-lost-after.")
     void memberIsBlank(String nodeId, String member);
 
     @LogMessage(level = Logger.Level.INFO)

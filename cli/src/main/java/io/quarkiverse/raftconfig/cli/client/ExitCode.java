@@ -5,7 +5,7 @@ public enum ExitCode {
     DONE(0, "Done, planned or proposed."),
     REJECTED(1, "Rejected, or not confirmed. Nothing was changed."),
     USAGE(2, "Wrong arguments, settings or files. Nothing was changed."),
-    NOT_REACHABLE(3, "The store is not reachable, or has no leader. Nothing was changed."),
+    NOT_REACHABLE(3, "The store is not reachable, is busy, or has no leader. Nothing was changed."),
     OUTCOME_UNKNOWN(4, "The outcome is unknown. The change may have been made."),
     NOT_FOUND(5, "The property, revision, proposal or token does not exist."),
     DIFFERENT(6, "With --exit-code: there are differences."),

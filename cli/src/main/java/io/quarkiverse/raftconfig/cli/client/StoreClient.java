@@ -119,6 +119,7 @@ public final class StoreClient {
         long deadline = deadline();
         boolean isInDoubt = false;
         boolean hasReached = false;
+        boolean isBusy = false;
         for (int attempts = 1;; attempts++) {
             String address = addresses.get(current);
             boolean isLost;
@@ -136,6 +137,7 @@ public final class StoreClient {
                         response.isProblem() ? Response.messageOf(response.json()) : "HTTP status " + response.status());
                 isLost = response.status() != 429 && !(response.status() == 503 && response.isProblem());
                 hasReached = true;
+                isBusy |= response.status() == 429;
             } catch (IOException e) {
                 reasons.put(transport.connections().describe(address), String.valueOf(e.getMessage()));
                 isLost = !(e instanceof HttpTransport.NotDelivered);
@@ -149,7 +151,8 @@ public final class StoreClient {
             if (isInDoubt && (isOver || !request.hasKey())) {
                 throw unknown(request, reasons, Json.MISSING);
             } else if (isOver) {
-                throw new CommandFailure(ExitCode.NOT_REACHABLE, lines("The store " + name + " is not reachable."
+                throw new CommandFailure(ExitCode.NOT_REACHABLE, lines("The store " + name
+                        + (isBusy ? " has too many requests. Try again later." : " is not reachable.")
                         + (request.isRead() ? "" : " Nothing was changed."), reasons), Json.MISSING);
             }
             current = (current + 1) % addresses.size();
