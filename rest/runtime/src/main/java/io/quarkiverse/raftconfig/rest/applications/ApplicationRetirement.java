@@ -80,18 +80,15 @@ public record ApplicationRetirement(Node node, ConfigClient client, WriteRespons
         }
         // Without an idempotency key: a repeated request finds nothing more to remove.
         Transaction transaction = new Transaction(request.caller().name(),
-                request.commentOrDefault(request.comment(), "Retirement of " + application), null, List.of());
-        return client
-                .write(request
-                        .write(new RetirementWrite(application),
-                                transaction.expecting(state.revision()).withExpectedPrefix(prefix))
-                        .with(Write.Option.AFTER_READ))
-                .flatMap(written -> {
-                    ObjectNode view = view(application, state, request);
-                    long revision = written.applied().revision();
-                    return written.proposal() != null ? writeResponses.proposed(request, written, view)
-                            : writeResponses.response(request, 200, revision, view.put("revision", revision));
-                });
+                request.commentOrDefault(request.comment(), "Retirement of " + application), null, List.of())
+                .expecting(state.revision()).withExpectedPrefix(prefix);
+        Write write = request.write(new RetirementWrite(application), transaction).with(Write.Option.AFTER_READ);
+        return client.write(write).flatMap(written -> {
+            ObjectNode view = view(application, state, request);
+            long revision = written.applied().revision();
+            return written.proposal() != null ? writeResponses.proposed(request, written, view)
+                    : writeResponses.response(request, 200, revision, view.put("revision", revision));
+        });
     }
 
     private ObjectNode view(String application, ClientVisibleState state, WriteRequest request) {

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
@@ -129,10 +130,9 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
     Write write() {
         WriteRequest request = file.request();
         List<Change> all = Stream.concat(diff.changes().stream(), confirmed.stream()).toList();
-        return request
-                .write(ImportWrite.KIND,
-                        request.transaction(comment, all).expecting(before.revision())
-                                .withExpectedPrefix(file.options().prefix()))
+        Transaction transaction = request.transaction(comment, all).expecting(before.revision())
+                .withExpectedPrefix(file.options().prefix());
+        return request.write(ImportWrite.KIND, transaction)
                 .withImportSafeguards(file.options().safeguards().withOverrides(overrides));
     }
 
