@@ -52,6 +52,15 @@ class ConfirmationTest {
     }
 
     @Test
+    void anApproverSeesWhenAChangeBeginsAndEnds() {
+        store.answer(json("{'proposals':[{'revision':7,'at':'2026-12-26T10:00:00Z','begins':'2026-12-27T00:00:00Z',"
+                + "'ends':'10m'}]}"));
+        user.input = "n\n";
+
+        assertThat(user.run("approve", "7").failure(1)).contains("It begins at 2026-12-27T00:00:00Z.", "It ends after 10m.");
+    }
+
+    @Test
     void asksOnceIfOnlyOtherPropertiesChangeMeanwhile() {
         store.answer(revision(5), change("0"), problem(412, "revision-mismatch"), revision(6), change("0"));
         user.input = "y\n";
