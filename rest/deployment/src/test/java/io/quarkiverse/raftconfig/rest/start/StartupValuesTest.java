@@ -139,7 +139,7 @@ class StartupValuesTest {
         // when the application reads its mapping before logging works, then the message still names the solution
         Replica failed = runWithoutSeller(directory, Map.of());
         assertThat(failed.awaitExit()).isEqualTo(1);
-        assertThat(failed.output()).contains("seller.name").contains("QUARKUS_RAFT_CONFIG_STARTUP_VALUES=1 ")
+        assertThat(failed.output()).contains("seller.name").contains("QUARKUS_RAFT_CONFIG_STARTUP_VALUES=1.")
                 .contains("at revision 1: seller.name (revision 2 ");
 
         // then the named revision works
