@@ -65,7 +65,8 @@ final class EffectiveValues {
                 byName.put(name, Json.EMPTY.with("name", name).with("masked", true).with("origin", "unknown")
                         .with("source", "an unknown source").with("overrides", property.text("name")));
             } else if (!winner.text("source").equals("raft-config")) {
-                byName.put(name, deployed(known, winner).with("overrides", property.text("name")));
+                Json used = ValueFormat.isLogFilter(winner, name) ? logFilter(name, winner) : deployed(known, winner);
+                byName.put(name, used.with("overrides", property.text("name")));
             }
         }
         build.at("restartPending").texts("names")
@@ -92,6 +93,11 @@ final class EffectiveValues {
         return property.only(Set.of("value", "masked", "revision", "effect", "rejectedBy")::contains).with("name", name)
                 .with("origin", property.text("name").equals(context.stored(name)) ? "own" : "shared")
                 .with("storedAs", property.text("name"));
+    }
+
+    private static Json logFilter(String name, Json filter) {
+        Json value = filter.has("value") ? filter.only("value"::equals) : Json.EMPTY.with("masked", true);
+        return value.with("name", name).with("origin", "deployed").with("source", filter.text("name"));
     }
 
     /** @param origin has the source of the value, and its ordinal */

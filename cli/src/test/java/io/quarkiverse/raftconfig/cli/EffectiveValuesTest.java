@@ -45,6 +45,16 @@ class EffectiveValuesTest {
     }
 
     @Test
+    void aFilteredLogLevelShowsTheLevelThatApplies() {
+        store.at("/applications/orders/effective", json("""
+                {'properties':[{'name':'%orders.quarkus.log.level','value':'TRACE','effective':false,
+                 'shadowedBy':{'name':'quarkus.log.min-level','source':'BuildTime RunTime Fixed','value':'DEBUG'}}]}"""));
+
+        assertThat(user.run("list", "--app", "orders", "--effective").success()).containsPattern(
+                "quarkus.log.level +DEBUG +quarkus.log.min-level \\(it overrides the stored %orders.quarkus.log.level\\)");
+    }
+
+    @Test
     void printsOneValueOnlyIfItIsKnown() {
         assertThat(user.run("get", "own", "--app", "orders", "--effective", "--json").success())
                 .isEqualTo("{\"value\":\"5\",\"name\":\"own\",\"origin\":\"own\",\"storedAs\":\"%orders.own\"}\n");

@@ -28,6 +28,14 @@ class HintsTest {
     }
 
     @Test
+    void aLogLevelNamesTheSettingThatFiltersIt() {
+        store.answer(json("{'name':'quarkus.log.level','value':'TRACE',"
+                + "'shadowedBy':{'name':'quarkus.log.min-level','source':'BuildTime RunTime Fixed'}}"));
+
+        assertThat(user.run("set", "quarkus.log.level", "TRACE").success()).contains("overridden by quarkus.log.min-level");
+    }
+
+    @Test
     void aWriteNamesTheStoredPropertyThatOverridesIt() {
         store.answer(json("{'name':'x','value':'1','shadowedBy':{'name':'%orders.x','source':'raft-config'}}"));
 

@@ -59,9 +59,9 @@ public final class ChangeLines {
                         + it.text("application")));
         if (change.has("shadowedBy")) {
             Json winner = change.at("shadowedBy");
-            notes.add("overridden by "
-                    + (winner.text("source").equals("raft-config") ? winner.text("name")
-                            : ValueFormat.source(winner.text("source"))));
+            boolean isNamed = winner.text("source").equals("raft-config")
+                    || ValueFormat.isLogFilter(winner, change.text("name"));
+            notes.add("overridden by " + (isNamed ? winner.text("name") : ValueFormat.source(winner.text("source"))));
         }
         change.list("hides").forEach(it -> notes.add("hides " + (it.text("name").startsWith("%") ? it.text("name") + ": "
                 : "the shared value ") + ValueFormat.quoted(it, "value")));

@@ -63,6 +63,15 @@ public final class ValueFormat {
         };
     }
 
+    /**
+     * Whether {@code winner} is another setting that filters the log, so that the level {@code name} does not apply.
+     *
+     * @param winner the {@code shadowedBy} of a response
+     */
+    public static boolean isLogFilter(Json winner, String name) {
+        return winner.text("name").startsWith("quarkus.log.") && !name.endsWith(winner.text("name"));
+    }
+
     /** Without the fraction of a second. */
     public static String time(String instant) {
         return instant.replaceFirst("\\.\\d+", "");
