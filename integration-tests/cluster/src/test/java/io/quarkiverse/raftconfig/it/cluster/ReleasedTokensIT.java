@@ -55,10 +55,11 @@ class ReleasedTokensIT {
     @Test
     void servicesOfBothVersionsGetTheirValuesAtEachStep() throws IOException {
         // given members of the released version, and followers of both
-        members.forEach(it -> it.set(SETTING + "followers.settings", "true"));
         // The first release has no TLS, and would not start without this.
         members.forEach(it -> it.set(SETTING + "peer.insecure", "true"));
         cluster.start();
+        // From their update on, because the oldest releases don't know this setting.
+        members.forEach(it -> it.set(SETTING + "followers.settings", "true"));
         assumeTrue(first.member().get(API + "applications").status() == 200, "This version has no list of applications.");
         assumeTrue(first.member().get(API + "applications/orders/tokens").status() == 404, "This version has tokens.");
         Replica region = serving("region", ReleasedApp.jar(), members.get(1));

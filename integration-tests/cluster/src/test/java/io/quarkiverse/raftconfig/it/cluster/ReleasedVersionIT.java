@@ -441,11 +441,16 @@ class ReleasedVersionIT {
     private static void assertSame(List<Replica> replicas, String what) {
         long revision = replicas.stream().mapToLong(Api::revision).max().orElseThrow();
         String path = API + what + "?limit=1000&consistency=local&minRevision=" + revision;
-        JsonNode expected = replicas.get(0).get(path).json();
+        JsonNode expected = replicated(replicas.get(0).get(path));
         assertThat(expected.path(what)).as("%s", expected).isNotEmpty();
         for (Replica replica : replicas) {
-            assertThat(replica.get(path).json()).as("%s at %s", what, replica).isEqualTo(expected);
+            assertThat(replicated(replica.get(path))).as("%s at %s", what, replica).isEqualTo(expected);
         }
+    }
+
+    /** A replica only lists the trials that it has seen since its start. */
+    private static JsonNode replicated(Reply list) {
+        return ((ObjectNode) list.json()).without("tried");
     }
 
     /** Any request with an idempotency key, and its first answer. */
