@@ -281,8 +281,8 @@ public interface RaftConfigLog extends BasicLogger {
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1247, value = "Node %s now follows cluster %s instead of %s, and has lost %d of its %d properties. The application "
-            + "uses its deployed values in their place. Unless you have restored or recovered the store, check whether its "
-            + "members have lost their data.")
+            + "now uses the values of that cluster, and its deployed values for lost properties. Unless you have restored "
+            + "or recovered the store, check whether its members have lost their data.")
     void followsOtherCluster(String nodeId, String cluster, String former, long lost, int before);
 
     @LogMessage(level = Logger.Level.WARN)
