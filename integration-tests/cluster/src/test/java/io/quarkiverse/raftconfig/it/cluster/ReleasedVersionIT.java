@@ -481,7 +481,7 @@ class ReleasedVersionIT {
         /** These fields describe the builds that run at the time of the response. */
         private static JsonNode withoutVerdicts(Reply reply) {
             JsonNode json = reply.json();
-            for (String field : List.of("usedBy", "unchecked", "partlyChecked")) {
+            for (String field : List.of("effect", "usedBy", "unchecked", "partlyChecked")) {
                 json.findParents(field).forEach(parent -> ((ObjectNode) parent).remove(field));
             }
             return json;
