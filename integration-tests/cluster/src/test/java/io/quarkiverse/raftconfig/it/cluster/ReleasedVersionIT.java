@@ -484,7 +484,10 @@ class ReleasedVersionIT {
             for (String field : List.of("effect", "usedBy", "unchecked", "partlyChecked")) {
                 json.findParents(field).forEach(parent -> ((ObjectNode) parent).remove(field));
             }
-            return json;
+            // eef403d4 has wrongly counted a property as created when its value was only planned.
+            return json.at("/planned/kind").asText().equals("BEGIN")
+                    ? ((ObjectNode) json).remove(List.of("createdRevision", "version"))
+                    : json;
         }
 
         private Reply send(Replica replica) {
