@@ -33,7 +33,10 @@ public final class TrialConflicts {
         names.forEach(name -> roots.add(ParsedName.of(name).root()));
     }
 
-    /** Whether such a write was made after the trial's revision. Also true if that can't be ruled out. */
+    /**
+     * Whether such a write was made after the trial's revision. If the history no longer reaches the last call, it compares the
+     * two states, and so misses a property that was added and removed again. Without an earlier state, any write counts.
+     */
     public boolean existIn(ClientVisibleState now) {
         if (now.revision() > checkedUpTo && existSinceLastCall(now)) {
             return true;

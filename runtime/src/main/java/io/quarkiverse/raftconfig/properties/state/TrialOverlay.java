@@ -30,7 +30,6 @@ public final class TrialOverlay {
      */
     public synchronized void begin(List<Change> values, long revision, DecryptedState stored) {
         this.revision = revision;
-        conflicts = new TrialConflicts(values.stream().map(Change::name).toList(), revision);
         change(List.copyOf(values), stored);
     }
 
@@ -42,9 +41,14 @@ public final class TrialOverlay {
     }
 
     private void change(List<Change> values, DecryptedState stored) {
-        tried = values;
-        changes++;
+        use(values);
         seen = see(stored);
+    }
+
+    private void use(List<Change> values) {
+        tried = values;
+        conflicts = new TrialConflicts(values.stream().map(Change::name).toList(), revision);
+        changes++;
     }
 
     /** What the application sees. The same object for the same state. */
@@ -64,8 +68,7 @@ public final class TrialOverlay {
 
     private StateWithTrial see(DecryptedState stored) {
         if (!tried.isEmpty() && conflicts.existIn(stored)) {
-            tried = List.of();
-            changes++;
+            use(List.of());
         }
         // Each state of a trial has the same properties for its values, so that live values are not read again.
         HypotheticalState untried = new HypotheticalState(stored.shown(), revision);
