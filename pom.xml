@@ -104,6 +104,7 @@
         <pitest.version>1.30.2</pitest.version>
         <pitest-junit5.version>1.2.3</pitest-junit5.version>
         <jacoco.version>0.8.15</jacoco.version>
+        <standardwebhooks.version>1.3.0</standardwebhooks.version>
         <playwright.version>1.64.0</playwright.version>
         <keycloak.version>26.7.3</keycloak.version>
         <formatter-plugin.version>2.27.0</formatter-plugin.version>

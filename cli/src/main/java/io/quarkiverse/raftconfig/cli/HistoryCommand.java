@@ -51,7 +51,7 @@ final class HistoryCommand implements Runnable {
             for (Json revision : history.list("revisions")) {
                 List<String> changes = changes(revision, history);
                 table.add(revision.text("revision"), ValueFormat.time(revision.text("at")), revision.text("by"),
-                        changes.isEmpty() ? "(no property, perhaps a token)" : changes.get(0),
+                        changes.isEmpty() ? "(no property: a token or a webhook)" : changes.get(0),
                         ValueFormat.cell(revision.text("comment")));
                 changes.stream().skip(1).forEach(it -> table.add("", "", "", it));
             }

@@ -80,6 +80,7 @@ public final class Main {
         commands.put("approve", ApproveCommand::new);
         commands.put("reject", RejectCommand::new);
         commands.put("token", TokenCommand::new);
+        commands.put("webhook", WebhookCommand::new);
         commands.put("status", StatusCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);

@@ -54,6 +54,10 @@ final class RestoreCommand implements Runnable {
         addTokens(lines, restored, true, "No service will start with these tokens, because this store has another peer secret.",
                 "Give it the quarkus.raft-config.peer.secret of the old store, or create new tokens:");
         addTokens(lines, restored, false, "Tokens in the backup. Withdraw again those that you have withdrawn since:");
+        if (restored.has("pausedWebhooks")) {
+            lines.addAll(List.of("", "Webhooks in the backup: " + restored.text("pausedWebhooks")
+                    + ". They send nothing until you run: raft-config webhook resume"));
+        }
         return lines;
     }
 

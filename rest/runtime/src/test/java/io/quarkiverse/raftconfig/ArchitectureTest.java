@@ -190,9 +190,11 @@ class ArchitectureTest {
         // SmallRye Config knows which property an environment variable sets.
         arrows.put(".rest.imports", with(and(properties, "rest.properties", "rest.files"), SMALLRYE_CONFIG));
         arrows.put(".rest.applications", and(properties, "rest.properties", "rest.cluster", "raft.codec"));
+        arrows.put(".rest.webhooks", with(and(properties, "rest.properties", "rest.cluster", "cluster.node.call"),
+                "javax.crypto..", "javax.net.ssl"));
         arrows.put(".rest",
                 with(and(properties, "rest.properties", "rest.imports", "rest.applications", "rest.files", "rest.stream",
-                        "rest.spring", "rest.cluster", "rest.compat"),
+                        "rest.spring", "rest.cluster", "rest.webhooks", "rest.compat"),
                         MICROPROFILE_CONFIG, "jakarta.inject..", "jakarta.annotation.."));
         arrows.put(".health",
                 List.of(ours("cluster.node"), ours("cluster.ports"), ours("raft"), ours("cluster.trial"),

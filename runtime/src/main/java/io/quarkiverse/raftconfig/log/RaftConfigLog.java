@@ -629,4 +629,16 @@ public interface RaftConfigLog extends BasicLogger {
     @Message(id = 5336, value = "A check of a write was skipped, because it fails without the write too: %s %s. Correct the "
             + "values before the next start. If the application starts with them, report this as a bug.")
     void failsAlready(String name, String problem);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5401, value = "The webhook %s at %s has not accepted an event: %s. %s.")
+    void webhookFails(String id, String origin, String result, String consequence);
+
+    @LogMessage(level = Logger.Level.INFO)
+    @Message(id = 5402, value = "The webhook %s at %s accepts events again.")
+    void webhookRecovered(String id, String origin);
+
+    @LogMessage(level = Logger.Level.ERROR)
+    @Message(id = 5403, value = "The leader could not prepare the events of webhooks, and tries again. Report this as a bug.")
+    void webhooksNotPrepared(@Cause Throwable failure);
 }

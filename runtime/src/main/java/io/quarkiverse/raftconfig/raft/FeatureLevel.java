@@ -53,6 +53,9 @@ public final class FeatureLevel {
      */
     public static final int SHARES = SECRET_MARKS;
 
+    /** From this level on, the state may have webhooks, and rollbacks leave them alone. */
+    public static final int WEBHOOKS = SECRET_MARKS;
+
     private FeatureLevel() {
     }
 }

@@ -90,6 +90,10 @@ public final class RaftConfigHolder {
         return running().settings().mapping().console();
     }
 
+    public static RaftConfigSettings.Webhooks webhooks() {
+        return running().settings().mapping().webhooks();
+    }
+
     /** Whether one of the settings {@code rights.*} differs from its default. */
     public static boolean rightsAreSet() {
         RaftConfigSettings.Rights rights = rights();

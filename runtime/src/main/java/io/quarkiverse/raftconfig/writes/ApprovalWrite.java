@@ -27,7 +27,6 @@ import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Makes the changes of a proposal, and removes it. */
@@ -71,10 +70,10 @@ public final class ApprovalWrite extends WriteKind {
         return write.changing(changes);
     }
 
-    /** An approved retirement also removes tokens, which need no check. */
+    /** An approved retirement also removes tokens and webhooks, which need no check. */
     @Override
     Stream<Change> checkedInternal(Write write) {
-        return write.internal().stream().filter(it -> !StoredToken.isStored(it.name()));
+        return write.internal().stream().filter(it -> !InternalNames.isTokenOrWebhook(it.name()));
     }
 
     @Override

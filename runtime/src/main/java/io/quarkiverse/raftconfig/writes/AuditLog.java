@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.smallrye.mutiny.Uni;
 
@@ -121,6 +122,8 @@ public final class AuditLog {
     private static String what(String name, boolean isRemoved) {
         if (StoredToken.isStored(name)) {
             return "withdraw the token " + StoredToken.idIn(name);
+        } else if (StoredWebhook.isStored(name)) {
+            return "remove the webhook " + StoredWebhook.idIn(name);
         } else if (Proposal.isStored(name)) {
             return (isRemoved ? "end the proposal for " : "propose a change of ")
                     + Plans.nameOf(Proposal.nameOf(name));

@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RestorePart;
 import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
@@ -64,6 +65,8 @@ record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
     private static int levelNeededFor(PublishedState state) {
         if (state.history().isUneven()) {
             return FeatureLevel.SHARES;
+        } else if (StoredWebhook.wereIn(state)) {
+            return FeatureLevel.WEBHOOKS;
         } else if (state.secretMarks().storedCount() > 0) {
             return FeatureLevel.SECRET_MARKS;
         } else if (StoredToken.wereIn(state)) {

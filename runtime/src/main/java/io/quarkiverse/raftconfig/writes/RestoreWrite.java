@@ -10,8 +10,8 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
+import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Plans;
-import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Restores a backup into an empty cluster. It has no single command: {@link BackupRestorer} sends it in parts. */
@@ -34,14 +34,15 @@ public final class RestoreWrite extends WriteKind {
         return false;
     }
 
-    /** A damaged plan is no reason to reject a backup: it can be cancelled afterwards. No rule concerns tokens. */
+    /** A damaged plan is no reason to reject a backup: it can be cancelled afterwards. No rule concerns tokens or webhooks. */
     @Override
     Write withChanges(Write write, WriteContext context) {
         SecretEncryption encryption = context.encryption();
         ValueDecrypter values = new ValueDecrypter(encryption);
         List<Change> changes = new ArrayList<>();
         for (Property property : backup.state().properties().values()) {
-            if (!StoredToken.isStored(property.name()) && (!Plans.isPlan(property.name()) || !encryption.isDamaged(property))) {
+            if (!InternalNames.isTokenOrWebhook(property.name())
+                    && (!Plans.isPlan(property.name()) || !encryption.isDamaged(property))) {
                 changes.add(new Change(property.name(), values.decrypt(property), Expectation.none()));
             }
         }

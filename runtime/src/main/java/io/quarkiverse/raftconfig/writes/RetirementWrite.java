@@ -13,11 +13,12 @@ import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
-/** Removes an application: its properties, plans, proposals and tokens. Its history stays. */
+/** Removes an application: its properties, plans, proposals, tokens and webhooks. Its history stays. */
 public final class RetirementWrite extends WriteKind {
     static final WritePolicy POLICY = WritePolicy.of(APPROVAL, PROPOSABLE);
 
@@ -39,13 +40,15 @@ public final class RetirementWrite extends WriteKind {
         Proposal.in(state).stream().filter(it -> it.isBelow(prefix)).forEach(it -> changes.addAll(it.removal()));
         StoredToken.in(state).stream().filter(it -> it.scope().application().equals(application))
                 .forEach(it -> changes.add(it.withdrawal()));
+        StoredWebhook.in(state).stream().filter(it -> application.equals(it.application()))
+                .forEach(it -> changes.addAll(it.removal()));
         if (changes.isEmpty()) {
             throw new RejectedWrite(RejectedWrite.Reason.NOT_FOUND, "The store has nothing of the application " + application);
         }
         return write.changing(changes);
     }
 
-    /** The removal of tokens and proposals needs no check or approval. */
+    /** The removal of tokens, webhooks and proposals needs no check or approval. */
     @Override
     Stream<Change> checkedInternal(Write write) {
         return write.internal().stream().filter(it -> Plans.isPlan(it.name()));

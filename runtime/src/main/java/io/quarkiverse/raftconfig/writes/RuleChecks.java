@@ -17,7 +17,6 @@ import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
@@ -221,7 +220,7 @@ final class RuleChecks {
     private static void refuseReservedNames(Write write) {
         // The name of a token is rejected as an invalid one.
         List<String> names = write.changes().map(Change::name)
-                .filter(it -> InternalNames.contain(it) && !StoredToken.isStored(it))
+                .filter(it -> InternalNames.contain(it) && !InternalNames.isTokenOrWebhook(it))
                 .toList();
         if (write.origin() == Write.Origin.HTTP) {
             WriteErrors.refuse(names.stream().filter(Proposal::isStored)

@@ -27,6 +27,7 @@ import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
@@ -78,7 +79,8 @@ public record StoredSecrets(RetryingNodeClient nodeClient, WriteValidator valida
 
     private CompletableFuture<Void> requireReaders(EncryptionKey key, PublishedState state, Deadline deadline) {
 
-        List<String> names = state.properties().values().stream().filter(it -> encryption().isUnprotected(it, key))
+        List<String> names = state.properties().values().stream()
+                .filter(it -> encryption().isUnprotected(it, key) && !StoredWebhook.isStored(it.name()))
                 .map(it -> InternalNames.propertyOf(it.name())).distinct().toList();
         if (acceptsUnreadable || names.isEmpty()) {
             return CompletableFuture.completedFuture(null);

@@ -4,6 +4,8 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,6 +58,12 @@ import io.quarkiverse.raftconfig.rest.cluster.DiskSpace;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
+import io.quarkiverse.raftconfig.rest.webhooks.AllowedHosts;
+import io.quarkiverse.raftconfig.rest.webhooks.DeliveryResult;
+import io.quarkiverse.raftconfig.rest.webhooks.WebhookDispatcher;
+import io.quarkiverse.raftconfig.rest.webhooks.WebhookOperations;
+import io.quarkiverse.raftconfig.rest.webhooks.WebhookSender;
+import io.quarkiverse.raftconfig.rest.webhooks.WebhookSettings;
 import io.quarkiverse.raftconfig.runtime.answer.CheckRequestEvaluator;
 import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
 import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
@@ -106,6 +114,8 @@ public final class WiredNode {
     private final SmallRyeConfig config;
     private final ConfigClient client;
     private final ApiResource api;
+    private WebhookSender webhookSender = (webhook, event, timeout) -> CompletableFuture
+            .completedFuture(new DeliveryResult("unreachable", Instant.EPOCH, Duration.ZERO));
 
     /**
      * What is deployed.
@@ -177,8 +187,8 @@ public final class WiredNode {
         api = new ApiResource(node, client, new Responses(node, StreamIntervals.DEFAULTS), usageReporter, values, build,
                 components,
                 StreamIntervals.DEFAULTS,
-                new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null, null), new DiskSpace(null),
-                new ExtensionVersion("test"), new TokenSettings(List.of(PROFILE), 0));
+                new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null, null, true), new DiskSpace(null),
+                new ExtensionVersion("test"), new TokenSettings(List.of(PROFILE), 0), webhooks());
         LocalApplication local = new LocalApplication(build, node, encryption, components,
                 checkRequest -> new CheckRequestEvaluator(checkRequest, checks, usageReporter, profiles, true, true, List.of()),
                 () -> BuildInstances.of(1, node.state().revision()),
@@ -188,7 +198,26 @@ public final class WiredNode {
         node.runs(new InTrials(local, schema, values, config));
         if (node instanceof MemberNode member) {
             makePlannedChanges(member);
+            member.answerPeers(question -> api.answer(question).subscribeAsCompletionStage());
         }
+    }
+
+    private WebhookOperations webhooks() {
+        var settings = new WebhookSettings(new AllowedHosts(List.of("*.example.com")), "https://config.example.com/raft-config",
+                "production");
+        if (!(node instanceof MemberNode member)) {
+            return new WebhookOperations(node, client, settings, null);
+        }
+        var dispatcher = new WebhookDispatcher(member, client, settings,
+                (webhook, event, timeout) -> webhookSender.send(webhook, event, timeout),
+                (delay, task) -> loop.schedule(delay.toMillis(), task));
+        dispatcher.start();
+        return new WebhookOperations(node, client, settings, dispatcher);
+    }
+
+    /** In place of HTTP. Until this is called, all endpoints are unreachable. */
+    public void sendsWebhooksTo(WebhookSender sender) {
+        webhookSender = sender;
     }
 
     private static Schema schema(List<PropertyDeclaration> declared) {

@@ -59,6 +59,7 @@ import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
 import io.quarkiverse.raftconfig.rest.spring.SpringReads;
 import io.quarkiverse.raftconfig.rest.spring.SpringReads.Address;
 import io.quarkiverse.raftconfig.rest.stream.WatchReads;
+import io.quarkiverse.raftconfig.rest.webhooks.WebhookOperations;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
@@ -92,6 +93,7 @@ public class ApiResource {
     private final ApplicationReads applications;
     private final ApplicationTokens tokens;
     private final ApplicationRetirement retirement;
+    private final WebhookOperations webhooks;
     private final EffectiveValueReads effective;
     private final BackupOperations backups;
     private final MembershipOperations members;
@@ -102,7 +104,7 @@ public class ApiResource {
             ApplicationBuild build,
             LiveComponentRegistry components, StreamIntervals intervals, ConsoleSettings settings, DiskSpace disk,
             ExtensionVersion version,
-            TokenSettings tokenSettings) {
+            TokenSettings tokenSettings, WebhookOperations webhooks) {
         OverrideResolver overrideResolver = usageReporter.overrideResolver();
         WriteResponses writeResponses = new WriteResponses(node, client, usageReporter, build, settings.otherValues());
         this.limits = node.limits();
@@ -134,6 +136,7 @@ public class ApiResource {
         this.effective = new EffectiveValueReads(node, client, usageReporter, components,
                 new DeployedValueViews(usageReporter, client, settings));
         this.backups = new BackupOperations(responses, client, writeResponses, tokens::isValid);
+        this.webhooks = webhooks;
         this.members = new MembershipOperations(node);
         this.operations = new ClusterOperations(node, client);
     }
@@ -152,6 +155,8 @@ public class ApiResource {
             return Uni.createFrom().item(Bytes.wrap(Json.bytes(effective.page(page))));
         } else if (question instanceof PeerRequest.Status) {
             return status.view().map(view -> Bytes.wrap(Json.bytes(view)));
+        } else if (question instanceof PeerRequest.WebhookResults request) {
+            return webhooks.results(request).map(view -> Bytes.wrap(Json.bytes(view)));
         } else if (question instanceof PeerRequest.TakeSnapshot) {
             return operations.takeSnapshot(question.timeoutMillis()).map(view -> Bytes.wrap(Json.bytes(view)));
         }
@@ -432,6 +437,42 @@ public class ApiResource {
     public Uni<Response> withdrawToken(String application, String id, UriInfo uri, HttpHeaders headers,
             RoutingContext context) {
         return runner.json(callOf(uri, headers, context), call -> tokens.withdraw(call, application, id));
+    }
+
+    @GET
+    @Path("webhooks")
+    @Access(right = Right.OWN)
+    public Uni<Response> listWebhooks(UriInfo uri, HttpHeaders headers, RoutingContext context) {
+        return runner.json(callOf(uri, headers, context), webhooks::list);
+    }
+
+    @POST
+    @Path("webhooks")
+    @Access(right = Right.OWN)
+    public Uni<Response> addWebhook(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
+        return runner.json(callOf(uri, headers, context, sent), webhooks::add);
+    }
+
+    @DELETE
+    @Path("webhooks/{id}")
+    @Access(right = Right.OWN)
+    public Uni<Response> removeWebhook(String id, UriInfo uri, HttpHeaders headers, RoutingContext context) {
+        return runner.json(callOf(uri, headers, context), call -> webhooks.remove(call, id));
+    }
+
+    @POST
+    @Path("webhooks/{id}/test")
+    @Access(right = Right.OWN)
+    public Uni<Response> testWebhook(String id, UriInfo uri, HttpHeaders headers, RoutingContext context,
+            byte @Nullable [] sent) {
+        return runner.json(callOf(uri, headers, context, sent), call -> webhooks.test(call, id));
+    }
+
+    @POST
+    @Path("webhooks/resume")
+    @Access(right = Right.ADMIN)
+    public Uni<Response> resumeWebhooks(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
+        return runner.json(callOf(uri, headers, context, sent), webhooks::resume);
     }
 
     @GET

@@ -5,6 +5,7 @@
  * <li>{@code properties} reads and writes properties, {@code imports} whole files, and {@code files} has their formats;
  * <li>{@code applications} shows what runs, and {@code cluster} shows the status and changes the members;
  * <li>{@code stream} sends the events of watches, and {@code spring} serves clients of Spring Cloud Config;
+ * <li>{@code webhooks} sends events to other servers;
  * <li>{@code access} finds out who calls, and what they may do;
  * <li>{@code http} has what all of them use to read a request and to build a response.
  * </ul>

@@ -149,6 +149,14 @@ public sealed interface PeerRequest {
     record Status(long timeoutMillis) implements ToApplication {
     }
 
+    /**
+     * Asks the leader for the last result of each webhook.
+     *
+     * @param testedId of a webhook that first gets a test event; null for none
+     */
+    record WebhookResults(long timeoutMillis, @Nullable String testedId) implements ToApplication {
+    }
+
     /** Lets a member take a snapshot of its own. */
     record TakeSnapshot(long timeoutMillis) implements ToApplication {
     }

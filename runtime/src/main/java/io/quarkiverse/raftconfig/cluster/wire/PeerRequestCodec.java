@@ -85,7 +85,10 @@ final class PeerRequestCodec {
             .add(13, PeerRequest.Stopping.class, (out, it) -> {
             }, in -> new PeerRequest.Stopping())
             .add(14, PeerRequest.TakeSnapshot.class, (out, it) -> out.i64(it.timeoutMillis()),
-                    in -> new PeerRequest.TakeSnapshot(timeout(in)));
+                    in -> new PeerRequest.TakeSnapshot(timeout(in)))
+            .add(15, PeerRequest.WebhookResults.class,
+                    (out, it) -> out.i64(it.timeoutMillis()).optional(it.testedId(), ByteWriter::string),
+                    in -> new PeerRequest.WebhookResults(timeout(in), in.optional(ByteReader::string)));
 
     private static final Variants<PeerResponse, Integer> RESPONSES = new Variants<PeerResponse, Integer>()
             .add(1, PeerResponse.ProposalApplied.class, (out, it) -> out.i64(it.index()).bytes(it.outcome()),

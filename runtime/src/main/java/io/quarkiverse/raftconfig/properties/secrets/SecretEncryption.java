@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.ScopeProjection;
 import io.quarkiverse.raftconfig.properties.state.StateDecrypter;
-import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -142,8 +142,10 @@ public final class SecretEncryption {
 
     /** Whether only the application may read the value of {@code property}. */
     public boolean isSecret(Property property) {
-        return (names.isSecret(property.name(), property.value()) && !StoredToken.isStored(property.name())
-                && !isOfFlag(property))
+        if (InternalNames.isTokenOrWebhook(property.name())) {
+            return StoredWebhook.isSecret(property.name());
+        }
+        return (names.isSecret(property.name(), property.value()) && !isOfFlag(property))
                 || EncryptedValue.isEncrypted(property.value());
     }
 
@@ -343,7 +345,9 @@ public final class SecretEncryption {
         EncryptionKey key = keyring.current();
         int unprotected = key == null ? 0
                 : (int) state.properties().values().stream().filter(it -> isUnprotected(it, key)).count();
-        Set<String> missing = state.properties().values().stream().filter(it -> !it.value().equals(EncryptedValue.WITHHELD))
+        // No application needs the secret of a webhook. The leader reports it if it can't read one.
+        Set<String> missing = state.properties().values().stream()
+                .filter(it -> !it.value().equals(EncryptedValue.WITHHELD) && !StoredWebhook.isStored(it.name()))
                 .map(it -> EncryptedValue.parse(it.value()))
                 .filter(it -> it != null && !keyring.has(it.keyId())).map(it -> EncryptedValue.hex(it.keyId()))
                 .collect(Collectors.toCollection(TreeSet::new));

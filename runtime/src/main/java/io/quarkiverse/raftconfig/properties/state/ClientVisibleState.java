@@ -129,7 +129,7 @@ public sealed class ClientVisibleState permits DecryptedState {
         return stored.history().oldestRevision();
     }
 
-    /** As {@link History#find}. It has no changes if it only concerns plans, proposals or tokens. */
+    /** As {@link History#find}. It has no changes if it only concerns plans, proposals, tokens or webhooks. */
     public @Nullable Revision findRevision(long revision) {
         Revision found = stored.history().find(revision);
         return found == null ? null : InternalNames.without(found);
@@ -145,9 +145,9 @@ public sealed class ClientVisibleState permits DecryptedState {
         return stored.history().after(revision).stream().map(InternalNames::without).toList();
     }
 
-    /** As {@link History#newestFirst}. */
+    /** As {@link History#newestFirst}, without those that only record the progress of webhooks. */
     public Stream<Revision> newestFirst() {
-        return stored.history().newestFirst().stream().map(InternalNames::without);
+        return stored.history().newestFirst().stream().filter(it -> !StoredWebhook.isProgress(it)).map(InternalNames::without);
     }
 
     /** As {@link History#of}. */
@@ -235,6 +235,16 @@ public sealed class ClientVisibleState permits DecryptedState {
     /** The tokens of all applications, the oldest first. */
     public List<StoredToken> tokens() {
         return StoredToken.in(stored);
+    }
+
+    /** The webhooks of all applications, the oldest first. */
+    public List<StoredWebhook> webhooks() {
+        return StoredWebhook.in(stored);
+    }
+
+    /** Cheaper than {@link #webhooks}. */
+    public boolean hasWebhooks() {
+        return StoredWebhook.isAnyIn(stored);
     }
 
     /** Those that wait for approval, the newest first. */

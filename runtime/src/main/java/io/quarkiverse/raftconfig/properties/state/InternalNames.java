@@ -14,18 +14,25 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
- * The names of properties that store a {@link Plan}, a {@link Proposal} or a {@link StoredToken}. Clients and the application
- * never see them: they get plans and proposals, and properties, revisions and events without these names.
+ * The names of properties that store a {@link Plan}, a {@link Proposal}, a {@link StoredToken} or a {@link StoredWebhook}.
+ * Clients and the application never see them: they get plans and proposals, and properties, revisions and events without these
+ * names.
  */
 public final class InternalNames {
     /** They begin with one of these. A name that does may still be an ordinary one. */
-    private static final List<String> PREFIXES = List.of(Plan.AT, Plan.UNTIL, Proposal.PREFIX, StoredToken.PREFIX);
+    private static final List<String> PREFIXES = List.of(Plan.AT, Plan.UNTIL, Proposal.PREFIX, StoredToken.PREFIX,
+            StoredWebhook.PREFIX);
 
     private InternalNames() {
     }
 
     public static boolean contain(String name) {
-        return name.startsWith("%") && (Plans.isPlan(name) || Proposal.isStored(name) || StoredToken.isStored(name));
+        return name.startsWith("%") && (Plans.isPlan(name) || Proposal.isStored(name) || isTokenOrWebhook(name));
+    }
+
+    /** These are about no property, so no rule for properties applies to them. Their names end with their application. */
+    public static boolean isTokenOrWebhook(String name) {
+        return StoredToken.isStored(name) || StoredWebhook.isStored(name);
     }
 
     /** Most states have none, and each write asks several times. So this only looks for the sign with which they begin. */

@@ -222,8 +222,8 @@ public final class Plans {
 
     /**
      * What a rollback changes. The plans come back with their properties. A temporary value that has ended meanwhile does not:
-     * the property gets the value that it had afterwards. A begin is not made again. Tokens stay as they are. Part of the
-     * format.
+     * the property gets the value that it had afterwards. A begin is not made again. Tokens and webhooks stay as they are.
+     * Part of the format.
      *
      * @param prefix of the properties
      */
@@ -233,7 +233,8 @@ public final class Plans {
         for (PropertyChange change : state.narrowedTo(prefix).diff(state.revision(), toRevision, "")) {
             boolean isPlan = Plan.isOfState(change.name());
             Plan then = !isPlan || change.after() == null ? null : Plan.of(change.after());
-            if ((isPlan ? nameOf(change.name()) : change.name()).startsWith(prefix) && !StoredToken.isStored(change.name())) {
+            if ((isPlan ? nameOf(change.name()) : change.name()).startsWith(prefix)
+                    && !InternalNames.isTokenOrWebhook(change.name())) {
                 if (then == null || !then.due().isOver(now)) {
                     changes.put(change.name(), change);
                 } else if (then.change().kind() == Kind.END) {

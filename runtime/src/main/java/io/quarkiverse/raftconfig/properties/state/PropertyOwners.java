@@ -16,8 +16,8 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
  * Says who owns a stored name: an application, or {@link #SHARED}. Part of the format.
  *
  * <pre>
- * %orders.x, a plan or proposal for it, a token of orders    orders
- * x, %prod.x                                                 shared
+ * %orders.x, a plan or proposal for it, a token or webhook of orders    orders
+ * x, %prod.x                                                            shared
  * </pre>
  */
 public final class PropertyOwners {
@@ -59,14 +59,14 @@ public final class PropertyOwners {
                 .filter(name -> !InternalNames.contain(name)).map(PropertyOwners::of).filter(it -> !it.equals(SHARED));
     }
 
-    /** Whether {@code stored} begins with {@code prefix}, or is a plan, proposal or token for names that do. */
+    /** Whether {@code stored} begins with {@code prefix}, or is a plan, proposal, token or webhook for names that do. */
     static boolean isBelow(String prefix, String stored) {
-        return stored.startsWith(prefix) || ownedName(stored).startsWith(prefix);
+        return !StoredWebhook.isProgress(stored) && (stored.startsWith(prefix) || ownedName(stored).startsWith(prefix));
     }
 
-    /** The name of the property; for a token, the prefix of its application. */
+    /** The name of the property; for a token or a webhook, the prefix of its application. */
     private static String ownedName(String stored) {
-        return StoredToken.isStored(stored) ? ParsedName.withProfile(stored.substring(stored.indexOf('.') + 1), "")
+        return InternalNames.isTokenOrWebhook(stored) ? ParsedName.withProfile(stored.substring(stored.indexOf('.') + 1), "")
                 : InternalNames.propertyOf(stored);
     }
 }

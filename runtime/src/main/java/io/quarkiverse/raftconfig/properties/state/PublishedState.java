@@ -127,14 +127,19 @@ public final class PublishedState {
     }
 
     /**
-     * Whether the names that begin with {@code prefix} are as they were at {@code revision}, with their plans, proposals and
-     * tokens. False if the history no longer shows that. Part of the format.
+     * Whether the names that begin with {@code prefix} are as they were at {@code revision}, with their plans, proposals,
+     * tokens and webhooks. The progress of webhooks does not count, because the leader stores it at any time. False if the
+     * history no longer shows that. Part of the format.
      *
      * @param prefix empty for the whole state
      */
     public boolean isUnchangedBelow(long revision, String prefix) {
-        if (revision >= revision() || prefix.isEmpty()) {
+        if (revision >= revision()) {
             return revision == revision();
+        } else if (prefix.isEmpty()) {
+            // The history of a projection has gaps.
+            return history.reaches(revision) && history.after(revision).stream().takeWhile(StoredWebhook::isProgress)
+                    .count() == revision() - revision;
         }
         History own = narrowedTo(prefix).history;
         return own.reaches(revision)

@@ -65,7 +65,8 @@ public record SecretMarks(TreePMap<String, Boolean> byKey, TreePMap<String, Inte
     }
 
     private SecretMarks marking(Stream<Property> properties) {
-        return with(properties.filter(it -> EncryptedValue.isEncrypted(it.value())), true);
+        return with(properties.filter(it -> EncryptedValue.isEncrypted(it.value()) && !StoredWebhook.isStored(it.name())),
+                true);
     }
 
     private SecretMarks with(Stream<Property> properties, boolean isSecret) {

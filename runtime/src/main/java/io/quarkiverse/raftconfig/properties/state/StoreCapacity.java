@@ -105,10 +105,10 @@ public final class StoreCapacity {
                 .mapToLong(PublishedState::sizeBytes).sum();
     }
 
-    /** Null for a shared property, and for a token. */
+    /** Null for a shared property, a token and a webhook. */
     private static @Nullable String applicationOf(String stored) {
         String owner = PropertyOwners.of(stored);
-        return owner.equals(PropertyOwners.SHARED) || StoredToken.isStored(stored) ? null : owner;
+        return owner.equals(PropertyOwners.SHARED) || InternalNames.isTokenOrWebhook(stored) ? null : owner;
     }
 
     /** Reserves room for {@code command}, even if there is not enough, until {@link #release}. */

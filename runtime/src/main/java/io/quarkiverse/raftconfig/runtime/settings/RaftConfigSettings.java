@@ -186,6 +186,9 @@ public interface RaftConfigSettings {
     /** What the console shows. */
     Console console();
 
+    /** Where the store may send its events. */
+    Webhooks webhooks();
+
     interface Discovery {
         /**
          * The headless Service of the StatefulSet to which this pod belongs. It replaces `members`, `join` and
@@ -647,6 +650,23 @@ public interface RaftConfigSettings {
          */
         @WithDefault("true")
         boolean otherValues();
+    }
+
+    interface Webhooks {
+        /**
+         * The hosts that webhooks may call, such as `hooks.slack.com`, `*.example.com` or `chat.example.com:8443`. They are
+         * called with TLS, unless an entry begins with `http://`. Everybody who owns an application can send events to any
+         * path of these hosts. Set the same list on all members.
+         */
+        @ConfigDocDefault("none: the store calls nobody")
+        Optional<List<String>> hosts();
+
+        /**
+         * The address under which people open the console, such as `https://config.example.com/raft-config/`. Events link to
+         * it.
+         */
+        @ConfigDocDefault("none: events have no link")
+        Optional<String> consoleUrl();
     }
 
     interface Snapshot {

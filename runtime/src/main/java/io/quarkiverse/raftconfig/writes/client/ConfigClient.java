@@ -96,7 +96,8 @@ public final class ConfigClient {
         return new ConfigClient(this, executor);
     }
 
-    RetryingNodeClient nodeClient() {
+    /** For commands that change no property, and so pass no rules. */
+    public RetryingNodeClient nodeClient() {
         return nodeClient;
     }
 

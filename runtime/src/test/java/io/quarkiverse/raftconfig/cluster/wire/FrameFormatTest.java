@@ -251,6 +251,8 @@ class FrameFormatTest {
         request(new PeerRequest.Status(5000), "01 0c 00000008 0000000000001388");
         request(new PeerRequest.Stopping(), "01 0d 00000000");
         request(new PeerRequest.TakeSnapshot(5000), "01 0e 00000008 0000000000001388");
+        request(new PeerRequest.WebhookResults(5000, null), "01 0f 00000009 0000000000001388 00");
+        request(new PeerRequest.WebhookResults(5000, "ab"), "01 0f 0000000f 0000000000001388 01 00000002 6162");
         request(new PeerRequest.RaiseFeatureLevel(5000, 2), "01 09 0000000c 0000000000001388 00000002");
         request(new PeerRequest.CompareState(5000, 9, 8, -1, 7),
                 "01 0a 00000028 0000000000001388 0000000000000009 0000000000000008 ffffffffffffffff "

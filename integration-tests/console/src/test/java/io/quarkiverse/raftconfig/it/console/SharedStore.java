@@ -37,6 +37,7 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
 
     private final Path directory = Path.of(System.getProperty("console.directory")).resolveSibling("store");
     private final int size;
+    private final Map<String, String> moreSettings;
     private final List<String> addresses = new ArrayList<>();
     private final List<Replica> followers = new ArrayList<>();
     private final List<Visitor> visitors = new ArrayList<>();
@@ -46,7 +47,13 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
 
     /** @param size how many members it has */
     SharedStore(int size) {
+        this(size, Map.of());
+    }
+
+    /** @param settings of its members, besides the usual ones */
+    SharedStore(int size, Map<String, String> settings) {
         this.size = size;
+        this.moreSettings = settings;
     }
 
     @Override
@@ -66,6 +73,7 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
             member.set(SETTING + "secrets.key", KEY);
             member.set(SETTING + "store-name", "production");
             member.set(SETTING + "console.color", "#b3261e");
+            moreSettings.forEach(member::set);
             ROLES.forEach((user, roles) -> {
                 member.set("quarkus.security.users.embedded.users." + user, "of " + user);
                 member.set("quarkus.security.users.embedded.roles." + user, roles);

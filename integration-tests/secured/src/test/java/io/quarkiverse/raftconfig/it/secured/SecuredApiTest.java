@@ -75,6 +75,11 @@ class SecuredApiTest {
             GET /applications/{application}/tokens  -                                            401 403 403 403 403 200
             POST /applications/{application}/tokens  {}                                          401 403 403 403 403 409
             DELETE /applications/{application}/tokens/{id}  -                                    401 403 403 403 403 404
+            GET /webhooks                     -                                                  401 403 403 403 403 200
+            POST /webhooks                    {}                                                 401 403 403 403 403 400
+            DELETE /webhooks/{id}             -                                                  401 403 403 403 403 404
+            POST /webhooks/{id}/test          -                                                  401 403 403 403 403 404
+            POST /webhooks/resume             -                                                  401 403 403 403 403 200
             GET /backup                       -                                                  401 403 403 403 403 200
             POST /restore                     -                                                  401 403 403 403 403 415
             GET /members                      -                                                  401 403 200 200 200 200

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest.deployment;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 import jakarta.inject.Singleton;
@@ -22,6 +23,7 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.runtime.CsrfFilterExemption;
 import io.quarkiverse.raftconfig.rest.runtime.RestRecorder;
 import io.quarkiverse.raftconfig.rest.runtime.SettingsProducer;
+import io.quarkiverse.raftconfig.rest.runtime.WebhookLifecycle;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.RestSecurity;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
@@ -36,9 +38,11 @@ import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.annotations.Consume;
 import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
+import io.quarkus.deployment.builditem.ExtensionSslNativeSupportBuildItem;
 import io.quarkus.deployment.builditem.LaunchModeBuildItem;
 import io.quarkus.deployment.builditem.NativeImageEnableAllCharsetsBuildItem;
 import io.quarkus.deployment.builditem.nativeimage.ReflectiveClassBuildItem;
+import io.quarkus.deployment.metrics.MetricsCapabilityBuildItem;
 import io.quarkus.deployment.pkg.builditem.CurateOutcomeBuildItem;
 import io.quarkus.dev.spi.DevModeType;
 import io.quarkus.maven.dependency.ArtifactCoords;
@@ -47,6 +51,7 @@ import io.quarkus.resteasy.reactive.server.deployment.ResteasyReactiveDeployment
 import io.quarkus.resteasy.reactive.spi.AdditionalResourceClassBuildItem;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
+import io.quarkus.runtime.metrics.MetricsFactory;
 import io.quarkus.smallrye.openapi.deployment.spi.AddToOpenAPIDefinitionBuildItem;
 import io.quarkus.smallrye.openapi.deployment.spi.OpenAPISPIConstants;
 import io.quarkus.vertx.http.deployment.HttpRootPathBuildItem;
@@ -103,8 +108,22 @@ public final class RestProcessor {
         reflective.produce(ReflectiveClassBuildItem.builder(ApiResource.class).methods().build());
         beans.produce(AdditionalBeanBuildItem.builder().setUnremovable()
                 .addBeanClasses(ApiResource.class, Responses.class, RequestFilter.class, Authentication.class,
-                        SettingsProducer.class)
+                        SettingsProducer.class, WebhookLifecycle.class)
                 .build());
+    }
+
+    /** The class is named as text, because it can't be loaded without Micrometer. */
+    @BuildStep
+    void webhookMetrics(Optional<MetricsCapabilityBuildItem> metrics, BuildProducer<AdditionalBeanBuildItem> beans) {
+        if (metrics.filter(it -> it.metricsSupported(MetricsFactory.MICROMETER)).isPresent()) {
+            beans.produce(AdditionalBeanBuildItem.unremovableOf(RestRecorder.class.getPackageName() + ".WebhookMetrics"));
+        }
+    }
+
+    /** Webhooks are called with TLS. */
+    @BuildStep
+    ExtensionSslNativeSupportBuildItem tlsInExecutables() {
+        return new ExtensionSslNativeSupportBuildItem(ARTIFACT);
     }
 
     /** A request may name any charset, such as windows-1252 for an old file. A native executable has only a few by default. */

@@ -18,7 +18,7 @@ info:
 
     With `quarkus.raft-config.rest.security=required`, the default in production, callers authenticate as in the rest of the
     application. They need the right `read` for each property that a response shows or a request compares, `write` for each property
-    that a request can change, `own` for the tokens and the retirement of an application, and `admin` to change members and log
+    that a request can change, `own` for the tokens, the webhooks and the retirement of an application, and `admin` to change members and log
     levels, for other cluster operations and backups. A team can get the right for its own log levels. To read the
     status, the members or the schema, any one of these rights is enough.
 
@@ -39,6 +39,8 @@ tags:
     description: Read properties with a client of Spring Cloud Config, in Spring Boot or other frameworks.
   - name: "Raft Config: tokens"
     description: Let an application follow with its own and the shared properties only.
+  - name: "Raft Config: webhooks"
+    description: Send changes, proposals and failed starts to a chat or to a program.
   - name: "Raft Config: nodes"
     description: Show the status of a node and the members, and operate the cluster.
   - name: "Raft Config: backups"
@@ -1413,7 +1415,7 @@ paths:
       operationId: raftConfigRetireApplication
       summary: Retire an application
       description: >-
-        Removes its properties, secrets, plans, proposals and tokens in one revision. The history remains. It needs the right `own`. The
+        Removes its properties, secrets, plans, proposals, tokens and webhooks in one revision. The history remains. It needs the right `own`. The
         response is 409 while an instance runs, and if a member does not answer. If one of its properties needs an approval, the whole
         retirement becomes a proposal.
       parameters:
@@ -1645,6 +1647,218 @@ paths:
       x-codeSamples:
         - lang: Shell
           source: curl -X DELETE "$API/applications/orders/tokens/3fa9c1d2e07b55aa"
+
+  /webhooks:
+    post:
+      tags: ["Raft Config: webhooks"]
+      operationId: raftConfigAddWebhook
+      summary: Add a webhook
+      description: >-
+        From now on, the leader sends the events of the application to this URL. Without `application`, it sends those of the whole
+        store, which needs the right `admin`. The host must be in `webhooks.hosts`. The URL and the signing key are stored as secrets,
+        and no later response has them. An application can have 10 webhooks. The first webhook raises the feature level to 8.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigWebhookApplication'
+        - $ref: '#/components/parameters/RaftConfigTimeout'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [url]
+              additionalProperties: false
+              properties:
+                url: {type: string, maxLength: 2000, description: Without a user name and without a fragment.}
+                format:
+                  type: string
+                  enum: [standard, slack]
+                  description: The default is `slack` for the host `hooks.slack.com`, and `standard` for all others.
+                comment: {type: string, description: What the webhook is for.}
+      responses:
+        '201':
+          description: The webhook was added.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RaftConfigWebhook'}}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
+        '415': {$ref: '#/components/responses/RaftConfigUnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+        '504': {$ref: '#/components/responses/RaftConfigOutcomeUnknown'}
+        '507': {$ref: '#/components/responses/RaftConfigStoreFull'}
+      x-codeSamples:
+        - lang: Shell
+          source: |-
+            curl -H 'Content-Type: application/json' -d '{"url": "https://audit.example.com/events"}' "$API/webhooks?application=orders"
+    get:
+      tags: ["Raft Config: webhooks"]
+      operationId: raftConfigWebhooks
+      summary: List webhooks
+      description: Without `application`, it lists all that the caller may manage. Any member asks the leader for their states.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigWebhookApplication'
+        - $ref: '#/components/parameters/RaftConfigConsistency'
+        - $ref: '#/components/parameters/RaftConfigMinRevision'
+        - $ref: '#/components/parameters/RaftConfigTimeout'
+      responses:
+        '200':
+          description: The webhooks.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [revision, webhooks]
+                properties:
+                  revision: {type: integer, format: int64, description: The revision of the store.}
+                  webhooks: {type: array, description: The oldest first., items: {$ref: '#/components/schemas/RaftConfigWebhook'}}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+      x-codeSamples:
+        - lang: Shell
+          source: |-
+            curl "$API/webhooks?application=orders"
+
+  /webhooks/{id}:
+    delete:
+      tags: ["Raft Config: webhooks"]
+      operationId: raftConfigRemoveWebhook
+      summary: Remove a webhook
+      description: The events that wait for it are not sent. A rollback does not bring it back.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigWebhookId'
+        - $ref: '#/components/parameters/RaftConfigWebhookApplication'
+        - $ref: '#/components/parameters/RaftConfigTimeout'
+      responses:
+        '200':
+          description: The webhook was removed.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, revision]
+                properties:
+                  id: {type: string}
+                  revision: {type: integer, format: int64, description: The revision that has removed it.}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+        '504': {$ref: '#/components/responses/RaftConfigOutcomeUnknown'}
+      x-codeSamples:
+        - lang: Shell
+          source: |-
+            curl -X DELETE "$API/webhooks/3fa9c1d2e07b55aa"
+
+  /webhooks/{id}/test:
+    post:
+      tags: ["Raft Config: webhooks"]
+      operationId: raftConfigTestWebhook
+      summary: Send a test event
+      description: >-
+        The leader sends the event `webhook.tested` once, and waits for three quarters of `timeout`. If the endpoint accepts it, the
+        webhook is turned on again, and the events that wait for it are sent at once.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigWebhookId'
+        - $ref: '#/components/parameters/RaftConfigWebhookApplication'
+        - $ref: '#/components/parameters/RaftConfigTimeout'
+      responses:
+        '200':
+          description: The attempt was made. `result` says whether it has succeeded.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, result]
+                properties:
+                  id: {type: string}
+                  result: {$ref: '#/components/schemas/RaftConfigWebhookResult'}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+      x-codeSamples:
+        - lang: Shell
+          source: |-
+            curl -X POST "$API/webhooks/3fa9c1d2e07b55aa/test"
+
+  /webhooks/resume:
+    post:
+      tags: ["Raft Config: webhooks"]
+      operationId: raftConfigResumeWebhooks
+      summary: Resume the webhooks of a restored store
+      description: >-
+        After a restore or a recovery, all webhooks are paused, because the new store may be a rehearsal. This lets them send the events
+        that come from now on. It is safe to repeat.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigTimeout'
+      responses:
+        '200':
+          description: No webhook is paused any more.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [resumed]
+                properties:
+                  resumed: {type: array, description: The ids of those that were paused., items: {type: string}}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+        '504': {$ref: '#/components/responses/RaftConfigOutcomeUnknown'}
+        '507': {$ref: '#/components/responses/RaftConfigStoreFull'}
+      x-codeSamples:
+        - lang: Shell
+          source: |-
+            curl -X POST "$API/webhooks/resume"
 
   /members:
     get:
@@ -1892,7 +2106,7 @@ paths:
               type: object
               required: [level]
               additionalProperties: false
-              properties: {level: {type: integer, minimum: 1, description: The new level. Version 0.2.0 supports up to 7.}}
+              properties: {level: {type: integer, minimum: 1, description: The new level. Version 0.2.0 supports up to 8.}}
       responses:
         '200':
           description: The cluster has this level.
@@ -2218,6 +2432,17 @@ components:
       in: path
       required: true
       description: The `name` in `GET /applications`.
+      schema: {type: string}
+    RaftConfigWebhookApplication:
+      name: application
+      in: query
+      description: The application to which the webhook belongs. It needs the right `own`.
+      schema: {type: string}
+    RaftConfigWebhookId:
+      name: id
+      in: path
+      required: true
+      description: The `id` of the webhook.
       schema: {type: string}
     RaftConfigTokenApplication:
       name: application
@@ -2687,6 +2912,35 @@ components:
           type: array
           description: The `prefix` of each rollback to that revision that undoes some of these changes, if the caller may write it.
           items: {type: string}
+    RaftConfigWebhook:
+      type: object
+      required: [id, origin, format, revision, by, at, state]
+      properties:
+        id: {type: string}
+        application: {type: string, description: Missing if it gets the events of the whole store.}
+        origin: {type: string, description: 'The scheme, host and port of its URL.'}
+        format: {type: string, enum: [standard, slack]}
+        revision: {type: integer, format: int64, description: The revision that has added it.}
+        by: {type: string}
+        at: {type: string, format: date-time}
+        comment: {type: string}
+        state:
+          type: string
+          enum: [active, failing, 'off', paused, unknown]
+          description: >-
+            `failing` if its last event was not accepted, and `off` if the endpoint has returned 410. `paused` after a restore or a
+            recovery. `unknown` if the leader has not answered.
+        lastResult: {$ref: '#/components/schemas/RaftConfigWebhookResult'}
+        signingKey: {type: string, description: Only in the response that adds it. The libraries of Standard Webhooks verify events with it.}
+    RaftConfigWebhookResult:
+      type: object
+      description: The result of an attempt to send an event. It has either `status` or `error`.
+      required: [ok, at]
+      properties:
+        ok: {type: boolean, description: Whether the endpoint has returned a status from 200 to 299.}
+        at: {type: string, format: date-time}
+        status: {type: integer, description: The HTTP status of the endpoint.}
+        error: {type: string, enum: [timeout, unreachable, tls-failed, host-not-allowed, key-missing]}
     RaftConfigTokens:
       type: object
       required: [revision, tokens, missingMembers]
@@ -2707,6 +2961,7 @@ components:
         plans: {type: array, items: {$ref: '#/components/schemas/RaftConfigPlanned'}}
         proposals: {type: array, description: Their revisions., items: {type: integer, format: int64}}
         tokens: {type: array, items: {$ref: '#/components/schemas/RaftConfigToken'}}
+        webhooks: {type: array, description: The ids of its webhooks., items: {type: string}}
         historyRemains: {type: boolean, description: Always `true`.}
         note: {type: string, description: What remains.}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
@@ -3637,6 +3892,7 @@ components:
           items: {type: string}
           description: The live values, beans and settings of this instance that keep earlier values, because they can't use the present ones.
         startupValues: {type: string, description: 'The setting `startup.values`: `none`, or a revision. Missing if it is `all`.'}
+        webhooks: {type: boolean, description: 'True on a member if `webhooks.hosts` is set, or if the store has webhooks. Otherwise missing.'}
         storeName: {type: string, description: 'The setting `quarkus.raft-config.store-name`, if it is set.'}
         caughtUp:
           type: boolean
@@ -3774,6 +4030,7 @@ components:
         clusterId: {type: string, description: The cluster that the backup was taken from.}
         nodeId: {type: string, description: The node that the backup was taken from.}
         takenAt: {type: string, format: date-time}
+        pausedWebhooks: {type: integer, description: 'The number of webhooks in the backup, if it has any. `POST /webhooks/resume` lets them send.'}
         tokens:
           type: array
           description: The tokens in the backup, if it has any. Withdraw again those that were withdrawn after it was taken.

@@ -80,6 +80,11 @@ class TeamsTest {
             GET applications/{application}/tokens  -                                            403 403 403  403 403 403  403 403 403  200 403 403
             POST applications/{application}/tokens  {}                                          403 403 403  403 403 403  403 403 403  201 403 403
             DELETE applications/{application}/tokens/0123456789abcdef  -                        403 403 403  403 403 403  403 403 403  404 403 403
+            GET webhooks                          -                                             403 403 403  403 403 403  403 403 403  200 200 403
+            POST webhooks                         {"url":"https://localhost/"}                  403 403 403  403 403 403  403 403 403  400 403 403
+            DELETE webhooks/0123456789abcdef      -                                             403 403 403  403 403 403  403 403 403  404 404 403
+            POST webhooks/0123456789abcdef/test   -                                             403 403 403  403 403 403  403 403 403  404 404 403
+            POST webhooks/resume                  -                                             403 403 403  403 403 403  403 403 403  403 403 403
             DELETE applications/{application}     -                                             403 403 403  403 403 403  403 403 403  200 403 403
             """;
 

@@ -37,7 +37,7 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 public record ApplicationRetirement(Node node, ConfigClient client, WriteResponses writeResponses, TokenSettings settings) {
 
     private static final String NOTE = "The history keeps the removed values, secrets too, until it drops their revisions. So do "
-            + "earlier backups. A rollback can bring back the properties, but not the tokens";
+            + "earlier backups. A rollback can bring back the properties, but not the tokens and webhooks";
 
     public Uni<ResponseBuilder> retire(ApiCall call, String application) {
         ApplicationTokens.requireOwner(call, application, node);
@@ -106,6 +106,8 @@ public record ApplicationRetirement(Node node, ConfigClient client, WriteRespons
         ArrayNode tokens = view.putArray("tokens");
         state.tokens().stream().filter(it -> it.scope().application().equals(application))
                 .forEach(it -> tokens.add(PropertyViews.token(it)));
+        ArrayNode webhooks = view.putArray("webhooks");
+        state.webhooks().stream().filter(it -> application.equals(it.application())).forEach(it -> webhooks.add(it.id()));
         Stream<String> removed = Stream.concat(state.table().after(prefix, null).map(Property::name),
                 state.plans().stream().map(PlannedChange::name).filter(name -> name.startsWith(prefix)));
         if (request.isDryRun() && !request.skipsApproval() && removed.anyMatch(names::needsApproval)) {

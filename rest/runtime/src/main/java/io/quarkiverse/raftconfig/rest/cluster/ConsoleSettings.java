@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param otherValues whether values of other config sources are shown
  * @param startupValues the setting {@code startup.values}; null if it is {@code all}
  * @param storeName the setting {@code store-name}
+ * @param allowsWebhooks whether {@code webhooks.hosts} has a host
  */
 public record ConsoleSettings(String application, List<String> profiles, @Nullable String color, boolean otherValues,
-        @Nullable String startupValues, @Nullable String storeName) {
+        @Nullable String startupValues, @Nullable String storeName, boolean allowsWebhooks) {
 }

@@ -121,6 +121,9 @@ public final class StatusReads {
         if (settings.storeName() != null) {
             view.put("storeName", settings.storeName());
         }
+        if (!node.isFollower() && (settings.allowsWebhooks() || node.state().visible().hasWebhooks())) {
+            view.put("webhooks", true);
+        }
         ObjectNode application = view.putObject("application").put("name", settings.application()).put("color",
                 settings.color());
         settings.profiles().forEach(application.putArray("profiles")::add);

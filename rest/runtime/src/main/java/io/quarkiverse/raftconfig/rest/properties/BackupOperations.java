@@ -97,6 +97,9 @@ public final class BackupOperations {
             ObjectNode entry = PropertyViews.token(token);
             view.withArray("tokens").add(isValid.test(token) ? entry : entry.put("invalid", true));
         }
+        if (backup.state().visible().hasWebhooks()) {
+            view.put("pausedWebhooks", backup.state().visible().webhooks().size());
+        }
         return writeResponses.response(request, 200, backup.revision(), view);
     }
 }

@@ -101,7 +101,7 @@ public final class ProposalOperations {
     }
 
     /** What {@code end} has done to a proposal. Empty if it was neither approved, rejected nor withdrawn, but rolled back. */
-    static Optional<String> outcome(Revision end) {
+    public static Optional<String> outcome(Revision end) {
         String comment = Objects.requireNonNullElse(end.comment(), "");
         return Stream.of(APPROVED, REJECTED, WITHDRAWN).filter(comment::startsWith).findFirst()
                 .map(it -> it.equals(APPROVED) ? "approved" : it);

@@ -79,7 +79,8 @@ public class SettingsProducer {
                 .orElse("application");
         List<String> profiles = Stream.concat(named.stream(), ConfigUtils.getProfiles().stream()).distinct().toList();
         return new ConsoleSettings(application, profiles, console.color().orElse(null), console.otherValues(),
-                RaftConfigHolder.startupValues().orElse(null), RaftConfigHolder.storeName().orElse(null));
+                RaftConfigHolder.startupValues().orElse(null), RaftConfigHolder.storeName().orElse(null),
+                RaftConfigHolder.webhooks().hosts().isPresent());
     }
 
     @Produces

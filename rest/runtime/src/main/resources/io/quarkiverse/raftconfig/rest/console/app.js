@@ -5,6 +5,7 @@ import { Api, LoginNeeded, OtherUser, Problem, Unreachable } from './api/client.
 import { BeanFailures } from './applications/bean-failures.js';
 import { OverviewPage } from './applications/overview-page.js';
 import { SetupPage } from './applications/setup-page.js';
+import { WebhooksPage } from './applications/webhooks-page.js';
 import { conflict } from './changes/conflict.js';
 import { changeOf, Drafts } from './changes/drafts.js';
 import { Plans } from './changes/plans.js';
@@ -76,9 +77,10 @@ export class App {
     #news = new ProposalNews(this);
     #unchecked = new UncheckedDialog(this);
     #overview = new OverviewPage(this);
+    #webhooks = new WebhooksPage(this);
     /** @type {string | undefined} the page without an address. It is chosen once, so that it never changes under the user */
     #home;
-    /** @type {Record<string, { render: () => unknown, enter?: () => void, refresh?: () => Promise<void> }>} */
+    /** @type {Record<string, { render: () => unknown, enter?: () => void, refresh?: () => Promise<void>, isAvailable?: boolean }>} */
     #pages = {
         overview: this.#overview,
         properties: new PropertiesPage(this),
@@ -86,6 +88,7 @@ export class App {
         cluster: new ClusterPage(this),
         files: this.#files,
         setup: this.setup,
+        webhooks: this.#webhooks,
         // Last, because these appear by themselves, and must not move the others.
         flags: this.#flags,
         proposals: this.proposals,
@@ -188,6 +191,7 @@ export class App {
         this.frame.name = frame;
         this.route = route;
         this.setup.leave();
+        this.#webhooks.leave();
         this.review.close();
         // An offer to undo belongs to the page on which it was made.
         this.#toast = null;
@@ -215,7 +219,7 @@ export class App {
             queueMicrotask(() => this.refreshPage().catch(() => {})); // It is repeated soon.
         }
         const [page] = this.route;
-        if (Object.hasOwn(this.#pages, page) && (page !== 'setup' || this.setup.isAvailable)) {
+        if (Object.hasOwn(this.#pages, page) && this.#pages[page].isAvailable !== false) {
             return this.frame.isReadable ? this.#pages[page] : undefined;
         } else if (this.frame.name && isKnown) {
             this.frame.open();
@@ -431,7 +435,8 @@ export class App {
             (page !== this.proposals || proposed > 0) &&
             (page !== this.#flags || this.#flags.hasFlags) &&
             (page !== this.#overview || this.choice.isShared) &&
-            (page !== this.setup || this.setup.isAvailable);
+            (page !== this.setup || this.setup.isAvailable) &&
+            (page !== this.#webhooks || this.#webhooks.isAvailable);
         const pages = Object.entries(this.#pages).filter(([, page]) => page === current || isUseful(page));
         // Within the Dev UI, the title is not ours.
         if (environment && this.#root.host.parentElement === document.body) {

@@ -12,7 +12,6 @@ import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.SessionCommand;
-import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /**
@@ -51,8 +50,8 @@ final class SecretDowngradeGuard {
             case MARKED -> applied.encryptedNames().or(name -> applied.isMarkedSecret(name, false, profile -> false));
             case REVEALED -> name -> false;
         };
-        // The name of a token ends with that of its application, which may also be the name of a secret.
-        return transaction.clearTextNames().filter(name -> !StoredToken.isStored(name)).map(InternalNames::propertyOf)
+        // The name of a token or a webhook ends with that of its application, which may also be the name of a secret.
+        return transaction.clearTextNames().filter(name -> !InternalNames.isTokenOrWebhook(name)).map(InternalNames::propertyOf)
                 .filter(isSecret.or(pending::containsKey)).findFirst()
                 .map(name -> name + " has just become secret. Send the write again").orElse(null);
     }

@@ -33,8 +33,8 @@ async function review(app, application, retired) {
     try {
         const seen = await app.storeETag();
         const preview = await app.api.ask('DELETE', path, { query: { dryRun: true } });
-        const { changes, plans, proposals, tokens, needsApproval } = preview;
-        const counts = Object.entries({ changes, plans, proposals, tokens }).filter(([, list]) => list.length);
+        const { changes, plans, proposals, tokens, webhooks = [], needsApproval } = preview;
+        const counts = Object.entries({ changes, plans, proposals, tokens, webhooks }).filter(([, list]) => list.length);
         if (app.frame.name !== application) {
             return;
         }

@@ -7,6 +7,7 @@ import { nameOfStore } from './store-name.js';
  * @property {{ name: string, profiles: string[], color: string | null }} application
  * @property {string | null} clusterId
  * @property {string} [storeName]
+ * @property {boolean} [webhooks] whether the store has webhooks, or may get some
  */
 
 /** @param {Environment} environment */

@@ -1,0 +1,79 @@
+package io.quarkiverse.raftconfig.it.cluster;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+
+import io.restassured.path.json.JsonPath;
+
+/** A server on loopback that records the requests of webhooks. */
+final class WebhookReceiver implements AutoCloseable {
+
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<Received> requests = new CopyOnWriteArrayList<>();
+
+    /** @param headers by their names in lower case */
+    record Received(String path, Map<String, List<String>> headers, String body) {
+
+        String id() {
+            return Objects.requireNonNull(headers.get("webhook-id")).get(0);
+        }
+
+        JsonPath json() {
+            return JsonPath.from(body);
+        }
+    }
+
+    /** @param answer is called after a request was recorded. If it sends nothing, the request hangs */
+    WebhookReceiver(HttpHandler answer) {
+        try {
+            server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        server.createContext("/", exchange -> {
+            Map<String, List<String>> headers = new HashMap<>();
+            exchange.getRequestHeaders().forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values));
+            requests.add(new Received(exchange.getRequestURI().getPath(), headers,
+                    new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+            answer.handle(exchange);
+        });
+        server.setExecutor(threads);
+        server.start();
+    }
+
+    static void respond(HttpExchange exchange, int status) throws IOException {
+        exchange.sendResponseHeaders(status, -1);
+        exchange.close();
+    }
+
+    String origin() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    /** In the order of their arrival. */
+    List<Received> requests(String path) {
+        return requests.stream().filter(it -> it.path.equals(path)).toList();
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

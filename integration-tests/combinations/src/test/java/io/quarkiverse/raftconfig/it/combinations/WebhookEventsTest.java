@@ -1,0 +1,160 @@
+package io.quarkiverse.raftconfig.it.combinations;
+
+import static io.quarkiverse.raftconfig.it.combinations.Exchange.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
+import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent;
+
+/** What a webhook is told, and what it is never told. */
+class WebhookEventsTest {
+
+    @Test
+    void aChangeAndItsRollbackHaveNamesAuthorCommentAndLinkButNoValue() {
+        // given
+        Installation installation = new Installation(Safeguard.DIRECT);
+        Endpoints endpoints = new Endpoints(installation);
+        String orders = endpoints.add("orders", "standard");
+        long before = installation.revision();
+
+        // when
+        installation.json(installation.member(), put("%orders.shop.limit", "canary").query("comment", "Sale"));
+        installation.json(installation.member(), new Exchange("POST", "rollbacks").query("application", "orders")
+                .body("application/json", "{\"toRevision\": " + before + "}"));
+        installation.time().passMillis(500);
+
+        // then
+        assertThat(endpoints.events(orders)).extracting(it -> it.data().toString()).containsExactly("""
+                {"store":"production","application":"orders",\
+                "url":"https://config.example.com/raft-config/#/applications/orders/history",\
+                "revision":2,"by":"ann","comment":"Sale","names":["shop.limit"],"nameCount":1}""", """
+                {"store":"production","application":"orders",\
+                "url":"https://config.example.com/raft-config/#/applications/orders/history",\
+                "revision":3,"by":"ann","comment":"Rollback to revision 1","names":["shop.limit"],"nameCount":1}""");
+    }
+
+    @Test
+    void theWebhookOfOrdersGetsNothingAboutBilling() {
+        // given
+        Installation installation = new Installation(Safeguard.APPROVED);
+        Endpoints endpoints = new Endpoints(installation);
+        String orders = endpoints.add("orders", "standard");
+        String all = endpoints.add(null, "standard");
+
+        // when billing and the shared values change, and when one write and one proposal have the names of both applications
+        installation.json(installation.member(), put("%billing.rate", 1));
+        installation.json(installation.member(), put("rate", 1));
+        installation.json(installation.member(), put("%billing.shop.limit", 1));
+        installation.json(installation.member(), patch("{\"%billing.size\": \"1\", \"%orders.size\": \"1\"}"));
+        installation.json(installation.member(), patch("{\"%billing.shop.fee\": \"1\", \"%orders.shop.fee\": \"1\"}"));
+        fail(installation, "billing", 1);
+        installation.time().passMillis(2_000);
+
+        // then
+        assertThat(endpoints.summaries(orders)).containsExactly("properties.changed [\"size\"]");
+        assertThat(endpoints.events(orders).toString()).doesNotContain("billing");
+        assertThat(endpoints.summaries(all)).containsExactlyInAnyOrder("properties.changed [\"%billing.rate\"]",
+                "properties.changed [\"rate\"]", "proposal.waiting [\"%billing.shop.limit\"]",
+                "properties.changed [\"%billing.size\",\"%orders.size\"]",
+                "proposal.waiting [\"%billing.shop.fee\",\"%orders.shop.fee\"]", "start.failed");
+    }
+
+    @Test
+    void aProposalIsReportedWhenItWaitsAndWhenItEnds() {
+        // given
+        Installation installation = new Installation(Safeguard.APPROVED);
+        Endpoints endpoints = new Endpoints(installation);
+        String orders = endpoints.add("orders", "standard");
+
+        // when one is approved, one is rejected and one is withdrawn
+        installation.json(installation.member(), new Exchange("POST", propose(installation) + "/approval").by("ben"));
+        installation.json(installation.member(),
+                new Exchange("DELETE", propose(installation)).by("ben").query("comment", "no"));
+        installation.json(installation.member(), new Exchange("DELETE", propose(installation)));
+        installation.time().passMillis(500);
+
+        // then
+        assertThat(endpoints.events(orders))
+                .extracting(it -> (it.type() + " " + it.data().get("by").asText() + " "
+                        + it.data().at("/proposal/outcome").asText()).strip())
+                .containsExactly("proposal.waiting ann", "properties.changed ben approved", "proposal.waiting ann",
+                        "proposal.ended ben rejected", "proposal.waiting ann", "proposal.ended ann withdrawn");
+        assertThat(endpoints.events(orders).get(0).data().get("url").asText()).endsWith("#/applications/orders/proposals");
+        assertThat(endpoints.events(orders).toString()).doesNotContain("canary");
+    }
+
+    @Test
+    void aPlanIsReportedWhenItIsMadeOrDropped() {
+        // given two plans, and then an application that can't use the value of one
+        Installation installation = new Installation(Safeguard.DIRECT);
+        Endpoints endpoints = new Endpoints(installation);
+        String orders = endpoints.add("orders", "standard");
+        installation.json(installation.member(),
+                put("%orders.shop.limit", "canary").query("at", "10s").query("comment", "Sale"));
+        installation.json(installation.member(), put("%orders.shop.fee", 5).query("at", "20s"));
+        installation.startOrders();
+
+        // when they are due
+        installation.time().passMillis(30_000);
+
+        // then
+        assertThat(endpoints.summaries(orders)).containsExactly("plan.dropped [\"shop.limit\"]",
+                "properties.changed [\"shop.fee\"]");
+        assertThat(endpoints.events(orders).get(0).data().get("comment").asText()).isEqualTo("Sale");
+    }
+
+    @Test
+    void aBuildThatFailsToStartAgainAndAgainIsReportedOnce() {
+        // given a good start, and changes after it
+        Installation installation = new Installation(Safeguard.DIRECT);
+        report(installation, "orders", 1, InstanceStart.Outcome.GOOD);
+        Stream.of("%orders.db.url", "%billing.db.url", "timeout")
+                .forEach(it -> installation.json(installation.member(), put(it, 1)));
+        Endpoints endpoints = new Endpoints(installation);
+        String orders = endpoints.add("orders", "standard");
+
+        // when three starts fail
+        IntStream.of(2, 3, 4).forEach(id -> fail(installation, "orders", id));
+
+        // then one event names what the application reads
+        assertThat(endpoints.summaries(orders)).containsExactly("start.failed [\"timeout\",\"db.url\"]");
+
+        // when a start fails after the next good one, then that is another event
+        report(installation, "orders", 5, InstanceStart.Outcome.GOOD);
+        fail(installation, "orders", 6);
+        assertThat(endpoints.events(orders)).extracting(WebhookEvent::id).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    private static void fail(Installation installation, String application, int id) {
+        report(installation, application, id, InstanceStart.Outcome.FAILED);
+    }
+
+    /** To a member that does not lead. */
+    private static void report(Installation installation, String application, int id, InstanceStart.Outcome outcome) {
+        var build = new ApplicationBuild(application, "1", List.of(application, "prod"));
+        installation.get(((MemberNode) installation.member().node()).applications().starts().add(List
+                .of(new InstanceStart(id, build, "pod", installation.revision(), installation.now().toEpochMilli(), 0,
+                        outcome))));
+        installation.time().passMillis(2_000);
+    }
+
+    /** Returns the path of the proposal. */
+    private static String propose(Installation installation) {
+        return "proposals/"
+                + installation.json(installation.member(), put("%orders.shop.limit", "canary" + installation.revision()))
+                        .at("/proposal/revision");
+    }
+
+    private static Exchange patch(String json) {
+        return new Exchange("PATCH", "properties").body("application/merge-patch+json", json);
+    }
+}

@@ -1,0 +1,84 @@
+package io.quarkiverse.raftconfig.it.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Map;
+
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import com.sun.net.httpserver.HttpServer;
+
+import io.quarkiverse.raftconfig.it.Ports;
+
+/** A team manages its webhooks. */
+class ConsoleWebhooksIT {
+
+    private static final int PORT = Ports.free();
+    private static final String ORIGIN = "http://127.0.0.1:" + PORT;
+
+    @RegisterExtension
+    static final SharedStore STORE = new SharedStore(1, Map.of("quarkus.raft-config.webhooks.hosts", ORIGIN));
+
+    @Test
+    void anOwnerAddsTestsAndRemovesAWebhook() throws IOException {
+        // when she enters a host that is not listed, then she is told the way out
+        Visitor tina = STORE.visitor("tina").open("#/applications/orders/setup");
+        tina.go("Webhooks");
+        tina.page().getByLabel("URL of the endpoint").fill("http://127.0.0.1:1/hook");
+        tina.button("Add webhook").click();
+        tina.sees("quarkus.raft-config.webhooks.hosts");
+
+        // when she adds one for a program, then she sees its key, but not its path
+        tina.page().getByLabel("URL of the endpoint").fill(ORIGIN + "/canary");
+        tina.page().getByLabel("Format").selectOption("standard");
+        tina.page().getByLabel("Used for").fill("<b>Audit</b>");
+        tina.button("Add webhook").click();
+        tina.sees("No event was sent yet.");
+        tina.sees("<b>Audit</b>");
+        assertThat(tina.page().locator(".settings")).containsText("whsec_");
+        tina.doesNotSee("canary");
+
+        // when she tests it before and after its server starts, then she sees each result
+        tina.button("Send test event").click();
+        tina.sees("The last event has not arrived.");
+        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), PORT), 0);
+        receiver.createContext("/canary", exchange -> {
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        receiver.start();
+        try {
+            tina.button("Send test event").click();
+            tina.sees("The endpoint has returned status 204.");
+        } finally {
+            receiver.stop(0);
+        }
+        tina.pictures("webhooks");
+
+        // when she comes back, then the key is gone
+        tina.go("Setup");
+        tina.sees("Waiting for the first instance");
+        tina.go("Webhooks");
+        tina.sees("<b>Audit</b>");
+        tina.doesNotSee("whsec_");
+
+        // when she removes it, then the store has none
+        tina.button("Remove…").click();
+        tina.dialogButton("Remove").click();
+        tina.sees("The webhook was removed.");
+        Assertions.assertThat(STORE.request("alice", "GET", "webhooks").path("webhooks")).isEmpty();
+    }
+
+    @Test
+    void somebodyWhoOwnsNoApplicationHasNoSuchPage() {
+        Visitor bob = STORE.visitor("bob").open("#/applications/orders/webhooks");
+
+        bob.page().waitForURL("**/properties");
+        bob.doesNotSee("Webhooks");
+    }
+}

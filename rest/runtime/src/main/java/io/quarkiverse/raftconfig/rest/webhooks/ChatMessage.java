@@ -1,0 +1,90 @@
+package io.quarkiverse.raftconfig.rest.webhooks;
+
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.rest.http.Json;
+
+/**
+ * An event as a message for Slack, and for chats that accept Slack's webhooks. Everything that a user has written is shown as
+ * code, so it can't mention anybody, add a link or change the layout.
+ */
+final class ChatMessage {
+
+    private static final int NAMES_MAX = 10;
+    /** With these lengths, a message stays below the 3,000 characters that Slack accepts. */
+    private static final int NAME_LENGTH_MAX = 120;
+    private static final int COMMENT_LENGTH_MAX = 600;
+    private static final String ZERO_WIDTH_SPACE = "\u200b";
+
+    private ChatMessage() {
+    }
+
+    static ObjectNode of(WebhookEvent event) {
+        ObjectNode data = event.data();
+        String place = Stream.of("application", "store").filter(data::has).map(it -> name(data.get(it)))
+                .collect(Collectors.joining(" in "));
+        String text = (place.isEmpty() ? "" : place + ": ") + sentence(event.type(), data)
+                + (data.has("comment") ? "\nComment: " + code(data.get("comment").asText(), COMMENT_LENGTH_MAX) : "")
+                + (data.has("url") ? "\n<" + data.get("url").asText() + "|Open the console>" : "");
+        ObjectNode message = Json.object().put("text", text).put("unfurl_links", false);
+        // Slack shows the block, where "verbatim" keeps it from finding links by itself. Other chats show the text.
+        message.putArray("blocks").addObject().put("type", "section").putObject("text").put("type", "mrkdwn")
+                .put("text", text).put("verbatim", true);
+        return message;
+    }
+
+    private static String sentence(WebhookEvent.Type type, ObjectNode data) {
+        JsonNode proposal = data.path("proposal");
+        return switch (type) {
+            case PROPERTIES_CHANGED -> person(data) + " has changed " + names(data) + " in revision " + data.get("revision")
+                    + (proposal.path("outcome").asText().equals("approved")
+                            ? ", by approving proposal " + proposal.get("revision") + "."
+                            : ".");
+            case PROPOSAL_WAITING -> person(data) + " wants to change " + names(data) + ". Proposal " + proposal.get("revision")
+                    + " waits for approval.";
+            case PROPOSAL_ENDED -> person(data) + " has " + proposal.path("outcome").asText() + " proposal "
+                    + proposal.get("revision") + " for " + names(data) + ".";
+            case PLAN_DROPPED -> "The change of " + names(data) + " that " + person(data)
+                    + " had planned was rejected when it was due. The history has the reason.";
+            case START_FAILED -> "New instances fail to start. Don't restart those that still run." + (!data.has("names") ? ""
+                    : " Changed since the last good start: "
+                            + (data.get("names").isEmpty() ? "no stored property" : names(data))
+                            + ".");
+            case EVENTS_MISSED -> "The events of revisions " + data.get("fromRevision") + " to " + data.get("toRevision")
+                    + " were not sent, because the history no longer has all of them.";
+            case WEBHOOK_TESTED -> "This is a test. The webhook works.";
+        };
+    }
+
+    private static String person(ObjectNode data) {
+        return data.path("by").asText().isEmpty() ? "somebody" : name(data.get("by"));
+    }
+
+    private static String names(ObjectNode data) {
+        String first = StreamSupport.stream(data.get("names").spliterator(), false).limit(NAMES_MAX).map(ChatMessage::name)
+                .collect(Collectors.joining(", "));
+        int more = data.get("nameCount").asInt() - NAMES_MAX;
+        return more > 0 ? first + " and " + more + " more" : first;
+    }
+
+    private static String name(JsonNode text) {
+        return code(text.asText(), NAME_LENGTH_MAX);
+    }
+
+    /** Some chats find mentions and links in code too, so an invisible character breaks them. */
+    private static String code(String written, int lengthMax) {
+        String text = written.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+", " ").replace('`', '\'').strip()
+                .replaceAll("(?i)@|:(?=//)|www(?=\\.)", "$0" + ZERO_WIDTH_SPACE)
+                .replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+        if (text.length() > lengthMax) {
+            // Not within an entity or a surrogate pair.
+            text = text.substring(0, lengthMax).replaceFirst("(&\\w*|\\p{Cs})$", "") + "…";
+        }
+        return "`" + (text.isEmpty() ? " " : text) + "`";
+    }
+}

@@ -1,0 +1,51 @@
+package io.quarkiverse.raftconfig.rest.webhooks;
+
+import java.time.Duration;
+import java.time.Instant;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.rest.http.Json;
+
+/**
+ * The result of one attempt to send an event. It has nothing of the response but its status.
+ *
+ * @param outcome the HTTP status, or one of the errors below
+ * @param retryAfter how long the endpoint wants the next attempt to wait; not stored
+ */
+public record DeliveryResult(String outcome, Instant at, Duration retryAfter) {
+
+    static final String TIMEOUT = "timeout";
+    static final String UNREACHABLE = "unreachable";
+    static final String TLS_FAILED = "tls-failed";
+    static final String HOST_NOT_ALLOWED = "host-not-allowed";
+    /** The leader can't decrypt the URL. */
+    static final String KEY_MISSING = "key-missing";
+
+    DeliveryResult(String outcome, Instant at) {
+        this(outcome, at, Duration.ZERO);
+    }
+
+    boolean isSuccess() {
+        return outcome.startsWith("2");
+    }
+
+    /** Whether the endpoint wants no more events. */
+    boolean isGone() {
+        return outcome.equals("410");
+    }
+
+    private boolean isStatus() {
+        return Character.isDigit(outcome.charAt(0));
+    }
+
+    ObjectNode json() {
+        ObjectNode view = Json.object().put("ok", isSuccess()).put("at", at.toString());
+        return isStatus() ? view.put("status", Integer.parseInt(outcome)) : view.put("error", outcome);
+    }
+
+    @Override
+    public String toString() {
+        return isStatus() ? "status " + outcome : outcome;
+    }
+}

@@ -1,0 +1,233 @@
+package io.quarkiverse.raftconfig.rest.webhooks;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedStarts;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.raft.Role;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+
+/**
+ * Sends the events of all webhooks, while this member leads. It only reads the applied state, so no write waits for it.
+ * <p>
+ * It needs no certainty that this member still leads. Each leader goes on from the stored progress, so two of them only send
+ * an event twice, with the same id. Its methods can be called from any thread. All its work is done on the timer's thread.
+ */
+public final class WebhookDispatcher {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    /** So that a busy store does not look at all webhooks for each write. */
+    private static final Duration AFTER_CHANGE = Duration.ofMillis(50);
+    /** Failed starts and a new leadership are noticed after this time. */
+    private static final Duration TICK = Duration.ofSeconds(1);
+    /** Each stored progress is a revision, which takes room in the history. */
+    private static final long SAVE_INTERVAL_MILLIS = 60_000;
+
+    private final MemberNode member;
+    private final WebhookSettings settings;
+    private final WebhookSender sender;
+    private final WebhookWriter writer;
+    private final Timer timer;
+
+    private final AtomicBoolean isCheckDue = new AtomicBoolean();
+    private volatile Consumer<Map<Webhook, Boolean>> failureListener = failing -> {
+    };
+    /** By id. Only the leader has any, and none for a paused webhook. */
+    private final Map<String, WebhookDelivery> deliveries = new HashMap<>();
+    /** By id, so that many requests for a test cause one call. */
+    private final Map<String, CompletableFuture<DeliveryResult>> tests = new HashMap<>();
+    private boolean isTicking;
+    private boolean hasLoggedBug;
+    private long nextSaveMillis = Long.MIN_VALUE;
+
+    /** Runs tasks one at a time, on a thread that is not needed for writes. */
+    @FunctionalInterface
+    public interface Timer {
+        void schedule(Duration delay, Runnable task);
+    }
+
+    public WebhookDispatcher(MemberNode member, ConfigClient client, WebhookSettings settings, WebhookSender sender,
+            Timer timer) {
+        this.member = member;
+        this.settings = settings;
+        this.sender = sender;
+        this.writer = new WebhookWriter(client);
+        this.timer = timer;
+    }
+
+    public void start() {
+        member.addListener(new NodeListener() {
+            @Override
+            public void stateChanged(PublishedState before, PublishedState after) {
+                checkSoon();
+            }
+        });
+        checkSoon();
+    }
+
+    /** @param listener regularly gets, for each webhook, whether its events don't arrive. Empty unless this member leads */
+    public void reportFailuresTo(Consumer<Map<Webhook, Boolean>> listener) {
+        failureListener = listener;
+    }
+
+    private void checkSoon() {
+        if (state().hasWebhooks() && isCheckDue.compareAndSet(false, true)) {
+            timer.schedule(AFTER_CHANGE, () -> {
+                isCheckDue.set(false);
+                if (isTicking) {
+                    guarded(this::check);
+                } else {
+                    tick();
+                }
+            });
+        }
+    }
+
+    private void tick() {
+        isTicking = state().hasWebhooks();
+        if (isTicking) {
+            timer.schedule(TICK, this::tick);
+        }
+        guarded(() -> {
+            check();
+            saveProgress();
+            failureListener.accept(ofLeader().stream().collect(Collectors.toMap(it -> it, this::isFailing)));
+        });
+    }
+
+    /** A bug must neither go unnoticed, nor fill the log once a second. */
+    private void guarded(Runnable work) {
+        try {
+            work.run();
+        } catch (RuntimeException e) {
+            if (!hasLoggedBug) {
+                hasLoggedBug = true;
+                RaftConfigLog.LOG.webhooksNotPrepared(e);
+            }
+        }
+    }
+
+    private boolean isFailing(Webhook webhook) {
+        WebhookDelivery delivery = deliveries.get(webhook.id());
+        DeliveryResult last = delivery == null ? null : delivery.lastResult();
+        return isPaused(webhook) || (last != null && !last.isSuccess());
+    }
+
+    private boolean isPaused(Webhook webhook) {
+        return !webhook.cluster().equals(writer.clusterId());
+    }
+
+    private List<Webhook> ofLeader() {
+        return member.status().role() == Role.LEADER ? Webhook.in(state()) : List.of();
+    }
+
+    private ClientVisibleState state() {
+        return member.state().visible();
+    }
+
+    private void check() {
+        List<Webhook> active = ofLeader().stream().filter(it -> !isPaused(it)).toList();
+        deliveries.keySet().retainAll(active.stream().map(Webhook::id).collect(Collectors.toSet()));
+        active.forEach(it -> deliveries.computeIfAbsent(it.id(), id -> new WebhookDelivery(it)).update(it));
+        if (!deliveries.isEmpty()) {
+            List<FailedStarts> failedStarts = failedStarts();
+            deliveries.values().forEach(it -> sendNext(it, failedStarts));
+        }
+    }
+
+    private List<FailedStarts> failedStarts() {
+        return member.applications().starts().failures();
+    }
+
+    private void sendNext(WebhookDelivery delivery, List<FailedStarts> failedStarts) {
+        ClientVisibleState state = state();
+        WebhookEvent event = delivery.takeNext(new WebhookEvents(delivery.webhook(), state, settings), state.revision(),
+                failedStarts, member.nowMillis(), now());
+        if (event != null) {
+            var unused = sender.send(delivery.webhook(), event, TIMEOUT).thenAcceptAsync(result -> {
+                Duration pause = delivery.sent(event, result, member.nowMillis());
+                timer.schedule(pause, () -> guarded(() -> goOn(delivery)));
+            }, this::onTimerThread);
+        }
+    }
+
+    private void goOn(WebhookDelivery delivery) {
+        // The webhook may have been removed, or another member may lead.
+        if (deliveries.containsValue(delivery)) {
+            sendNext(delivery, failedStarts());
+        }
+    }
+
+    private void saveProgress() {
+        if (member.nowMillis() < nextSaveMillis) {
+            return;
+        }
+        ClientVisibleState state = state();
+        List<Change> changes = deliveries.values().stream()
+                .flatMap(it -> Stream.ofNullable(it.unsavedProgress(new WebhookEvents(it.webhook(), state, settings))))
+                .toList();
+        if (!changes.isEmpty()) {
+            nextSaveMillis = member.nowMillis() + SAVE_INTERVAL_MILLIS;
+            // If this fails, the progress is still unsaved at the next time.
+            var unused = writer.saveProgress(changes, TIMEOUT);
+        }
+    }
+
+    /**
+     * Answers {@link PeerRequest.WebhookResults}, with {@code {"webhooks": {id: last result or null}, "test": result}}. It has
+     * only the webhooks to which this member sends.
+     */
+    CompletionStage<ObjectNode> results(PeerRequest.WebhookResults request) {
+        return CompletableFuture.completedFuture(request).thenComposeAsync(same -> {
+            check();
+            WebhookDelivery tested = deliveries.get(request.testedId());
+            // The rest of the time is for the way back.
+            return tested == null ? CompletableFuture.completedFuture(Json.object())
+                    : test(tested, Duration.ofMillis(Math.max(1, request.timeoutMillis() * 3 / 4)))
+                            .thenApply(result -> Json.object().<ObjectNode> set("test", result.json()));
+        }, this::onTimerThread).thenApplyAsync(view -> {
+            ObjectNode results = view.putObject("webhooks");
+            deliveries.forEach(
+                    (id, it) -> results.set(id, Optional.ofNullable(it.lastResult()).map(DeliveryResult::json).orElse(null)));
+            return view;
+        }, this::onTimerThread);
+    }
+
+    private CompletableFuture<DeliveryResult> test(WebhookDelivery delivery, Duration timeout) {
+        Webhook webhook = delivery.webhook();
+        return tests.computeIfAbsent(webhook.id(), id -> sender
+                .send(webhook, new WebhookEvents(webhook, state(), settings).test(now()), timeout).thenApplyAsync(result -> {
+                    tests.remove(id);
+                    delivery.tested(result);
+                    return result;
+                }, this::onTimerThread).toCompletableFuture());
+    }
+
+    private void onTimerThread(Runnable task) {
+        timer.schedule(Duration.ZERO, task);
+    }
+
+    private Instant now() {
+        return Instant.ofEpochMilli(member.wallClockMillis());
+    }
+}

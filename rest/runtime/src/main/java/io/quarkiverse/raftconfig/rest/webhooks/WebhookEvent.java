@@ -1,0 +1,38 @@
+package io.quarkiverse.raftconfig.rest.webhooks;
+
+import java.time.Instant;
+import java.util.Locale;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.rest.http.Json;
+
+/**
+ * What a webhook is sent. It has names, but never a value. docs/reference/webhooks.md lists the fields of each type.
+ *
+ * @param id the same each time that this event is sent to this webhook. It has no dot, because the signature uses dots
+ * @param revision up to which the webhook has all events of the history once it has accepted this one; 0 for other events
+ */
+public record WebhookEvent(String id, Type type, Instant at, ObjectNode data, long revision) {
+
+    public enum Type {
+        PROPERTIES_CHANGED,
+        PROPOSAL_WAITING,
+        PROPOSAL_ENDED,
+        PLAN_DROPPED,
+        START_FAILED,
+        EVENTS_MISSED,
+        WEBHOOK_TESTED;
+
+        /** Such as {@code properties.changed}. */
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '.');
+        }
+    }
+
+    /** The payload that Standard Webhooks recommends. */
+    public ObjectNode json() {
+        return Json.object().put("type", type.toString()).put("timestamp", at.toString()).set("data", data);
+    }
+}

@@ -1,0 +1,185 @@
+package io.quarkiverse.raftconfig.rest.webhooks;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedStarts;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.properties.ProposalOperations;
+import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.Type;
+
+/** Makes the events of one webhook. That of an application gets only what concerns its own names. */
+final class WebhookEvents {
+
+    private static final int NAMES_MAX = 100;
+
+    private final Webhook webhook;
+    private final String prefix;
+    private final ClientVisibleState whole;
+    /** With the history of the webhook's application, which may go back further than that of the store. */
+    private final ClientVisibleState own;
+    private final WebhookSettings settings;
+
+    WebhookEvents(Webhook webhook, ClientVisibleState state, WebhookSettings settings) {
+        this.webhook = webhook;
+        this.prefix = webhook.stored().prefix();
+        this.whole = state;
+        this.own = state.narrowedTo(prefix);
+        this.settings = settings;
+    }
+
+    /** Whether the history still has all events after {@code revision}. */
+    boolean areKeptAfter(long revision) {
+        return own.reaches(revision);
+    }
+
+    /** The first event after {@code revision}; null if there is none yet. */
+    @Nullable
+    WebhookEvent firstAfter(long revision, Instant now) {
+        if (!areKeptAfter(revision)) {
+            // The rest of the history is skipped too. Otherwise a slow endpoint would be told again and again that it is behind.
+            ObjectNode data = data("history").put("fromRevision", revision + 1).put("toRevision", own.revision());
+            return new WebhookEvent(id("missed-" + own.revision()), Type.EVENTS_MISSED, now, data, own.revision());
+        }
+        for (Long next = own.firstRevisionAfter(revision); next != null; next = own.firstRevisionAfter(next)) {
+            WebhookEvent event = of(Objects.requireNonNull(own.findRevision(next)));
+            if (event != null) {
+                return event;
+            }
+        }
+        return null;
+    }
+
+    /** A revision has at most one event. An approval is a change that names its proposal. */
+    private @Nullable WebhookEvent of(Revision revision) {
+        long number = revision.revision();
+        List<String> changed = revision.changes().stream().map(PropertyChange::name).filter(this::isOwn).toList();
+        Proposal made = ifOwn(own.proposalMadeAt(number));
+        Proposal ended = ifOwn(own.proposalEndedAt(number));
+        List<PlannedChange> dropped = own.planEvents(number).stream().filter(it -> it.type() == PlanEvent.Type.DROPPED)
+                .map(PlanEvent::plan).filter(it -> isOwn(it.name())).toList();
+        if (!changed.isEmpty()) {
+            return event(Type.PROPERTIES_CHANGED, revision, changed, "history", ended);
+        } else if (made != null) {
+            return event(Type.PROPOSAL_WAITING, revision, made.names(), "proposals", made);
+        } else if (ended != null) {
+            return event(Type.PROPOSAL_ENDED, revision, ended.names(), "history", ended);
+        } else if (!dropped.isEmpty()) {
+            // The comment of the revision has the reason, which may name another application.
+            Revision asPlanned = new Revision(number, dropped.get(0).by(), revision.at(), dropped.get(0).comment(), List.of());
+            return event(Type.PLAN_DROPPED, asPlanned, dropped.stream().map(PlannedChange::name).toList(), "history", null);
+        }
+        return null;
+    }
+
+    private WebhookEvent event(Type type, Revision revision, List<String> names, String page, @Nullable Proposal proposal) {
+        ObjectNode data = data(page).put("revision", revision.revision()).put("by", revision.by());
+        if (revision.comment() != null) {
+            data.put("comment", revision.comment());
+        }
+        addNames(data, names);
+        if (proposal != null) {
+            ObjectNode view = data.putObject("proposal").put("revision", proposal.revision()).put("by", proposal.by());
+            if (type != Type.PROPOSAL_WAITING) {
+                view.put("outcome", ProposalOperations.outcome(revision).orElse("removed"));
+            }
+        }
+        return new WebhookEvent(id(String.valueOf(revision.revision())), type, revision.at(), data, revision.revision());
+    }
+
+    /**
+     * The id of the event for these failures; null if they are those of another application. It stays the same while one build
+     * fails again and again, so that a crash loop is reported once.
+     */
+    @Nullable
+    String idOf(FailedStarts failed) {
+        ApplicationBuild build = failed.latest().build();
+        if (webhook.application() != null && !build.application().equals(webhook.application())) {
+            return null;
+        }
+        InstanceStart good = failed.lastGood();
+        String episode = String.join(" ", build.application(), build.id(), String.join(",", build.profiles()),
+                good == null ? "" : String.valueOf(good.id()));
+        return id("start-" + UUID.nameUUIDFromBytes(episode.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** @param failed has an {@link #idOf id} */
+    WebhookEvent of(FailedStarts failed) {
+        InstanceStart latest = failed.latest();
+        ApplicationBuild build = latest.build();
+        ObjectNode data = data("properties").put("application", build.application()).put("build", build.id())
+                .put("failedStarts", failed.failures().size());
+        InstanceStart good = failed.lastGood();
+        if (good != null) {
+            Set<String> owners = PropertyOwners.readWith(Stream.of(build.application()));
+            Predicate<String> isRead = name -> owners.contains(PropertyOwners.of(name))
+                    && build.mayRead(ParsedName.of(name).profile());
+            addNames(data.put("lastGoodRevision", good.revision()),
+                    whole.narrowedTo(owners).differingFrom(good.revision(), isRead).keySet());
+        }
+        return new WebhookEvent(Objects.requireNonNull(idOf(failed)), Type.START_FAILED,
+                Instant.ofEpochMilli(latest.beganAtMillis()), data, 0);
+    }
+
+    WebhookEvent test(Instant now) {
+        return new WebhookEvent(id("test-" + UUID.randomUUID()), Type.WEBHOOK_TESTED, now, data("history"), 0);
+    }
+
+    private boolean isOwn(String name) {
+        return name.startsWith(prefix);
+    }
+
+    /** As in the HTTP API, a team does not see a proposal that also has the names of others. */
+    private @Nullable Proposal ifOwn(@Nullable Proposal proposal) {
+        return proposal != null && proposal.isBelow(prefix) ? proposal : null;
+    }
+
+    /** A restored store uses revision numbers again, and two webhooks may have the same receiver. */
+    private String id(String event) {
+        return webhook.cluster() + "_" + webhook.id() + "_" + event;
+    }
+
+    /** @param page of the console */
+    private ObjectNode data(String page) {
+        ObjectNode data = Json.object();
+        String application = webhook.application();
+        if (settings.storeName() != null) {
+            data.put("store", settings.storeName());
+        }
+        if (application != null) {
+            data.put("application", application);
+        }
+        if (settings.consoleUrl() != null) {
+            data.put("url",
+                    settings.consoleUrl() + "#/" + (application == null ? "" : "applications/" + application + "/") + page);
+        }
+        return data;
+    }
+
+    private void addNames(ObjectNode data, Collection<String> stored) {
+        List<String> names = stored.stream().map(it -> isOwn(it) ? it.substring(prefix.length()) : it).distinct().toList();
+        names.stream().limit(NAMES_MAX).forEach(data.putArray("names")::add);
+        data.put("nameCount", names.size());
+    }
+}

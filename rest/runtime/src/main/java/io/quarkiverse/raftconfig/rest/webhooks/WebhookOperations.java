@@ -1,0 +1,257 @@
+package io.quarkiverse.raftconfig.rest.webhooks;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+import jakarta.ws.rs.core.Response.ResponseBuilder;
+
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.NoLeader;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.rest.access.Caller;
+import io.quarkiverse.raftconfig.rest.access.Rights;
+import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.cluster.MemberQueries;
+import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
+import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
+import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
+import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
+
+/** Handles the requests that add, list, test, remove and resume webhooks. A URL is never shown again, only its origin. */
+public final class WebhookOperations {
+
+    private static final int URL_LENGTH_MAX = 2_000;
+
+    private final Node node;
+    private final ConfigClient client;
+    private final WebhookWriter writer;
+    private final WebhookSettings settings;
+    private final @Nullable WebhookDispatcher dispatcher;
+
+    /** @param dispatcher null on a follower */
+    public WebhookOperations(Node node, ConfigClient client, WebhookSettings settings, @Nullable WebhookDispatcher dispatcher) {
+        this.node = node;
+        this.client = client;
+        this.writer = new WebhookWriter(client);
+        this.settings = settings;
+        this.dispatcher = dispatcher;
+    }
+
+    /** Null on a follower. */
+    public @Nullable WebhookDispatcher dispatcher() {
+        return dispatcher;
+    }
+
+    /** Handles {@code {"url": "https://...", "format": "slack", "comment": "..."}}. */
+    public Uni<ResponseBuilder> add(ApiCall call) {
+        Caller caller = Caller.of(call);
+        String application = application(call);
+        if (application == null) {
+            caller.requireAdmin("a webhook for the whole store. For one application, name it");
+        }
+        ObjectNode body = call.json();
+        RequestChecks checks = call.checks();
+        checks.knownFields(body, "", "url", "format", "comment");
+        URI url = url(checks.text(body.get("url"), "url"), checks);
+        String formatName = checks.text(body.get("format"), "format");
+        WebhookFormat format = formatName == null ? WebhookFormat.usualFor(url) : WebhookFormat.named(formatName);
+        if (format == null) {
+            checks.addViolation("format", "must be standard or slack");
+        }
+        String comment = checks.comment(body);
+        if (comment != null && !PropertyValueRules.isUnicode(comment)) {
+            checks.addViolation("comment", "must be Unicode text");
+        }
+        RequestTimeout timeout = call.timeout();
+        call.throwIfInvalid();
+        SecureRandom random = new SecureRandom();
+        WebhookSecret secret = WebhookSecret.create(Objects.requireNonNull(url), random);
+        var wanted = new WebhookWriter.Wanted(HexFormat.of().toHexDigits(random.nextLong()), application,
+                Objects.requireNonNull(format), secret, caller.name(), comment);
+        return caller.audited("add the webhook " + wanted.id() + " at " + secret + " for " + owner(application),
+                Responses.onWorker(() -> writer.add(wanted, timeout.left())))
+                .map(added -> Responses.ok(view(added).put("state", "active").put("signingKey", secret.signingKey()))
+                        .status(201));
+    }
+
+    /** No violation repeats the URL. */
+    private @Nullable URI url(@Nullable String text, RequestChecks checks) {
+        URI url = text == null ? null : parse(text.strip());
+        if (url == null) {
+            checks.addViolation("url", "must be a URL of up to " + URL_LENGTH_MAX
+                    + " characters that begins with https:// or http://, and has no user name and no #");
+        } else if (!settings.hosts().allow(url)) {
+            checks.addViolation("url", "has a host that this store does not call. An administrator can add "
+                    + RequestChecks.printable(AllowedHosts.originOf(url)) + " to " + AllowedHosts.SETTING);
+        }
+        return url;
+    }
+
+    private static @Nullable URI parse(String text) {
+        try {
+            URI url = new URI(new URI(text).toASCIIString());
+            boolean isPlain = url.getHost() != null && url.getRawUserInfo() == null && url.getRawFragment() == null;
+            return isPlain && text.length() <= URL_LENGTH_MAX && text.matches("(?i)https?://.*")
+                    && PropertyValueRules.isUnicode(text) ? url : null;
+        } catch (URISyntaxException e) {
+            return null;
+        }
+    }
+
+    public Uni<ResponseBuilder> list(ApiCall call) {
+        Predicate<Webhook> isShown = selection(call);
+        ReadOptions options = call.readOptions();
+        return client.read(options).flatMap(state -> {
+            List<Webhook> webhooks = Webhook.in(state).stream().filter(isShown).toList();
+            Uni<ObjectNode> results = webhooks.isEmpty() ? Uni.createFrom().item(Json.object())
+                    : askLeader(new PeerRequest.WebhookResults(node.limits().statusMillis(), null)).onFailure()
+                            .recoverWithItem(Json::object);
+            return results.map(ofLeader -> {
+                ObjectNode view = Json.object().put("revision", state.revision());
+                ArrayNode list = view.putArray("webhooks");
+                webhooks.forEach(it -> list.add(withState(it, ofLeader.path("webhooks").get(it.id()))));
+                return Responses.ok(view);
+            });
+        });
+    }
+
+    /** @param result of the leader, which is a JSON null before the first event; null if the leader has not answered for it */
+    private ObjectNode withState(Webhook webhook, @Nullable JsonNode result) {
+        ObjectNode view = view(webhook);
+        if (isPaused(webhook) || result == null) {
+            return view.put("state", isPaused(webhook) ? "paused" : "unknown");
+        } else if (result.isNull()) {
+            return view.put("state", "active");
+        }
+        return view
+                .put("state",
+                        result.path("ok").asBoolean() ? "active" : result.path("status").asInt() == 410 ? "off" : "failing")
+                .set("lastResult", result);
+    }
+
+    public Uni<ResponseBuilder> test(ApiCall call, String id) {
+        Predicate<Webhook> isShown = selection(call);
+        RequestTimeout timeout = call.timeout();
+        call.throwIfInvalid();
+        return find(id, isShown, timeout).flatMap(webhook -> {
+            if (isPaused(webhook)) {
+                throw Problem.conflict("This webhook is paused, because the store was restored or recovered. "
+                        + "An administrator can resume the webhooks").withHint("POST /webhooks/resume does that");
+            }
+            return askLeader(new PeerRequest.WebhookResults(timeout.leftMillis(), id));
+        }).map(ofLeader -> {
+            if (!ofLeader.has("test")) {
+                throw new NoLeader("no test event was sent, because the leader has just changed");
+            }
+            return Responses.ok(Json.object().put("id", id).set("result", ofLeader.get("test")));
+        });
+    }
+
+    public Uni<ResponseBuilder> remove(ApiCall call, String id) {
+        Caller caller = Caller.of(call);
+        Predicate<Webhook> isShown = selection(call);
+        RequestTimeout timeout = call.timeout();
+        call.throwIfInvalid();
+        return find(id, isShown, timeout)
+                .flatMap(webhook -> caller.audited("remove the webhook " + id + " of " + owner(webhook.application()),
+                        Responses.onWorker(() -> writer.remove(webhook, caller.name(), timeout.left())).onItem().ifNull()
+                                .failWith(WebhookOperations::notFound)))
+                .map(revision -> Responses.ok(Json.object().put("id", id).put("revision", revision)));
+    }
+
+    public Uni<ResponseBuilder> resume(ApiCall call) {
+        Caller caller = Caller.of(call);
+        caller.requireAdmin();
+        MembershipOperations.requireMember(node);
+        RequestTimeout timeout = call.timeout();
+        call.throwIfInvalid();
+        return caller.audited("resume the webhooks", Responses.onWorker(() -> writer.resume(caller.name(), timeout.left())))
+                .map(resumed -> {
+                    ObjectNode view = Json.object();
+                    resumed.stream().map(Webhook::id).forEach(view.putArray("resumed")::add);
+                    return Responses.ok(view);
+                });
+    }
+
+    /** Answers another member. */
+    public Uni<ObjectNode> results(PeerRequest.WebhookResults request) {
+        return Responses.onWorker(() -> Objects.requireNonNull(dispatcher).results(request));
+    }
+
+    private Uni<ObjectNode> askLeader(PeerRequest.WebhookResults request) {
+        NodeId leader = MembershipOperations.requireMember(node).status().leader();
+        return leader == null ? Uni.createFrom().failure(new NoLeader("no leader is known, and only the leader sends events"))
+                : Uni.createFrom().deferred(() -> MemberQueries.of(node, leader.value(), request, () -> results(request)));
+    }
+
+    /** The parameter, after a check that the caller owns that application. */
+    private @Nullable String application(ApiCall call) {
+        String application = call.get("application");
+        if (application != null) {
+            Caller.of(call).requireOwn(application);
+            call.checks().application(application);
+        }
+        MembershipOperations.requireMember(node);
+        return application;
+    }
+
+    /** The webhooks of the application in the request; without one, all that the caller may manage. */
+    private Predicate<Webhook> selection(ApiCall call) {
+        String named = application(call);
+        Rights rights = Caller.of(call).rights();
+        return webhook -> {
+            String application = webhook.application();
+            return named != null ? named.equals(application)
+                    : application == null ? rights.have(Right.ADMIN) : rights.owns(application);
+        };
+    }
+
+    private Uni<Webhook> find(String id, Predicate<Webhook> isShown, RequestTimeout timeout) {
+        return client.read(ReadOptions.LINEARIZABLE.withTimeout(timeout.left())).map(state -> Webhook.in(state).stream()
+                .filter(isShown).filter(it -> it.id().equals(id)).findFirst().orElseThrow(WebhookOperations::notFound));
+    }
+
+    /** Without the id: somebody may send the URL in its place. */
+    private static Problem notFound() {
+        return Problem.notFound("There is no webhook with this id").withHint("GET /webhooks lists the ids");
+    }
+
+    private boolean isPaused(Webhook webhook) {
+        return !webhook.cluster().equals(client.clusterId());
+    }
+
+    private static String owner(@Nullable String application) {
+        return Objects.requireNonNullElse(application, "the whole store");
+    }
+
+    private static ObjectNode view(Webhook webhook) {
+        Property added = webhook.stored().description();
+        ObjectNode view = Json.object().put("id", webhook.id());
+        if (webhook.application() != null) {
+            view.put("application", webhook.application());
+        }
+        view.put("origin", webhook.origin()).put("format", webhook.format().toString()).put("revision", added.revision())
+                .put("by", added.modifiedBy()).put("at", added.modifiedAt().toString());
+        return added.comment() == null ? view : view.put("comment", added.comment());
+    }
+}

@@ -1,0 +1,11 @@
+package io.quarkiverse.raftconfig.rest.webhooks;
+
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+
+/** Makes one attempt to send an event. Tests replace it with one in virtual time. */
+public interface WebhookSender {
+
+    /** @return completes within {@code timeout}, on any thread; never fails */
+    CompletionStage<DeliveryResult> send(Webhook webhook, WebhookEvent event, Duration timeout);
+}

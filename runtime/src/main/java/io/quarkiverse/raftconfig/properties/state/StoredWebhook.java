@@ -1,0 +1,110 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/**
+ * An endpoint that gets the events of one application, or of the whole store. Like a {@link StoredToken}, it is stored under
+ * names that no client can write, and rollbacks, imports and exports leave it out. Part of the format.
+ *
+ * <pre>
+ * %webhook+3fa9c1d2e07b55aa.orders          = format " " origin
+ * %webhook+3fa9c1d2e07b55aa+secret.orders   = signing key " " URL, encrypted if the store has a key
+ * %webhook+3fa9c1d2e07b55aa+progress.orders = cluster " " revision [ " " last result ]
+ * </pre>
+ *
+ * For the whole store, the names end with {@code .*}. The HTTP API has the code that sends the events.
+ *
+ * @param application null for the whole store
+ * @param description has the format and the origin, and says who has added the webhook
+ */
+public record StoredWebhook(String id, @Nullable String application, Property description, Property secret, Property progress) {
+
+    static final String PREFIX = "%webhook+";
+    private static final String SECRET = "+secret.";
+    private static final String PROGRESS = "+progress.";
+    private static final String WHOLE_STORE = "*";
+    private static final int ID_END = PREFIX.length() + 16;
+
+    public static boolean isStored(String name) {
+        return name.startsWith(PREFIX);
+    }
+
+    public static boolean isSecret(String name) {
+        return isStored(name) && name.startsWith(SECRET, ID_END);
+    }
+
+    static boolean isProgress(String name) {
+        return isStored(name) && name.startsWith(PROGRESS, ID_END);
+    }
+
+    /** Whether {@code revision} only records how far webhooks have got. No user has made it. */
+    static boolean isProgress(Revision revision) {
+        return revision.changes().stream().allMatch(it -> isProgress(it.name()));
+    }
+
+    /** @param stored one of the names of a webhook */
+    public static String idIn(String stored) {
+        return stored.substring(PREFIX.length(), ID_END);
+    }
+
+    public static String descriptionName(String id, @Nullable String application) {
+        return nameOf(id, ".", application);
+    }
+
+    public static String secretName(String id, @Nullable String application) {
+        return nameOf(id, SECRET, application);
+    }
+
+    public static String progressName(String id, @Nullable String application) {
+        return nameOf(id, PROGRESS, application);
+    }
+
+    private static String nameOf(String id, String part, @Nullable String application) {
+        return PREFIX + id + part + Objects.requireNonNullElse(application, WHOLE_STORE);
+    }
+
+    /** All that {@code state} has, the oldest first. */
+    public static List<StoredWebhook> in(PublishedState state) {
+        return ConfigTable.below(PREFIX, state.properties()).values().stream().filter(it -> it.name().startsWith(".", ID_END))
+                .sorted(Comparator.comparingLong(Property::revision)).map(it -> of(it, state)).toList();
+    }
+
+    private static StoredWebhook of(Property description, PublishedState state) {
+        String id = idIn(description.name());
+        String owner = description.name().substring(ID_END + 1);
+        return new StoredWebhook(id, owner.equals(WHOLE_STORE) ? null : owner, description,
+                Objects.requireNonNull(state.find(secretName(id, owner))),
+                Objects.requireNonNull(state.find(progressName(id, owner))));
+    }
+
+    static boolean isAnyIn(PublishedState state) {
+        String first = state.properties().ceilingKey(PREFIX);
+        return first != null && isStored(first);
+    }
+
+    /** Whether a current or an earlier property stores one. */
+    public static boolean wereIn(PublishedState state) {
+        return isAnyIn(state) || state.history().changedAfter(0).stream().anyMatch(StoredWebhook::isStored);
+    }
+
+    /** With which the names begin whose events it gets. */
+    public String prefix() {
+        return application == null ? "" : ParsedName.withProfile(application, "");
+    }
+
+    /** Removes it, if it is still there. */
+    public List<Change> removal() {
+        return Stream.of(description, secret, progress).map(it -> new Change(it.name(), null, Expectation.present())).toList();
+    }
+}
