@@ -59,8 +59,8 @@ jobs:
       - uses: graalvm/setup-graalvm@v1
         with: { distribution: graalvm-community, java-version: 25, set-java-home: false }
       - run: .ci/release "$GITHUB_REF_NAME" target/release -Dgpg.skip -Dnative
-      - name: Attach the command to the release on GitHub
-        run: gh release upload "$GITHUB_REF_NAME" target/release/cli/*
+      - name: Attach the command and the chart to the release on GitHub
+        run: gh release upload "$GITHUB_REF_NAME" target/release/cli/* target/release/chart/*
         env:
           GH_TOKEN: ${{ github.token }}
 
@@ -88,3 +88,8 @@ jobs:
             --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" store
         env:
           TOKEN: ${{ github.token }}
+      # After the image, so that no chart refers to an image that is missing.
+      - name: Push the chart
+        run: |
+          helm package k8s/chart --version "$GITHUB_REF_NAME" --app-version "$GITHUB_REF_NAME" --destination target/chart
+          helm push target/chart/*.tgz "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"

@@ -323,3 +323,21 @@ tests:
               description: Approve or reject them in the console. GET /proposals lists them.
       - eval_time: 10m
         alertname: RaftConfigProposalWaits
+
+  - name: a webhook whose events don't arrive
+    interval: 1m
+    input_series:
+      - series: raft_config_webhook_failing{job="store", instance="a", application="orders", webhook="3fa9c1d2e07b55aa"}
+        values: "0 1x20 0x5"
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: RaftConfigWebhookFails
+      - eval_time: 20m
+        alertname: RaftConfigWebhookFails
+        exp_alerts:
+          - exp_labels: {severity: warning, job: store, application: orders, webhook: 3fa9c1d2e07b55aa}
+            exp_annotations:
+              summary: "The webhook 3fa9c1d2e07b55aa of store gets no events"
+              description: '"raft-config webhook list" has its last result. Repair the endpoint, resume the webhooks of a restored store, or remove the webhook.'
+      - eval_time: 25m
+        alertname: RaftConfigWebhookFails

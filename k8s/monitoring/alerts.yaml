@@ -132,3 +132,12 @@ groups:
         annotations:
           summary: "Proposals that wait for an approval in {{ $labels.job }}: {{ $value }}"
           description: Approve or reject them in the console. GET /proposals lists them.
+      - alert: RaftConfigWebhookFails
+        # Only the leader has the gauge.
+        expr: max by (namespace, job, application, webhook) (raft_config_webhook_failing) == 1
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The webhook {{ $labels.webhook }} of {{ $labels.job }} gets no events"
+          description: '"raft-config webhook list" has its last result. Repair the endpoint, resume the webhooks of a restored store, or remove the webhook.'

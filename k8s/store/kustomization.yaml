@@ -15,9 +15,6 @@ images:
 # components: [../ambient]
 resources:
   - members.yaml
-  - followers.yaml
-patches:
-  - path: statefulset-patch.yaml
 # Its name has a hash of the file, so a change restarts the members one by one.
 configMapGenerator:
   - name: raft-config

@@ -1,4 +1,5 @@
-# Generated from the manifests in k8s/, whose comments explain it. Don't edit it: add a patch to kustomization.yaml.
+# Generated from k8s/chart by k8s/generate. Don't edit it: add a patch to kustomization.yaml.
+---
 apiVersion: v1
 kind: Service
 metadata:
@@ -7,6 +8,7 @@ metadata:
     app.kubernetes.io/name: raft-config
 spec:
   clusterIP: None
+  # The members must find each other before they are ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: raft-config
@@ -57,9 +59,9 @@ spec:
         runAsUser: 1001
         runAsGroup: 0
         fsGroup: 1001
-        fsGroupChangePolicy: Always
         seccompProfile:
           type: RuntimeDefault
+        fsGroupChangePolicy: Always
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -78,12 +80,17 @@ spec:
               app.kubernetes.io/name: raft-config
       containers:
         - name: raft-config
-          image: raft-config
+          image: raft-config:1
           ports:
             - name: http
               containerPort: 8080
             - name: peer
               containerPort: 7420
+            - name: followers
+              containerPort: 7431
+          envFrom:
+            - secretRef:
+                name: raft-config-env
           env:
             - name: QUARKUS_RAFT_CONFIG_NODE_ID
               valueFrom:
@@ -126,6 +133,18 @@ spec:
               value: "50"
             - name: JAVA_TOOL_OPTIONS
               value: -XX:MetaspaceSize=128m
+            # A store of an earlier version may have no key.
+            - name: QUARKUS_RAFT_CONFIG_SECRETS_KEY
+              valueFrom:
+                secretKeyRef:
+                  name: raft-config-secrets-key
+                  key: key
+                  optional: true
+            - name: BACKUP_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: raft-config-backup
+                  key: password
           lifecycle:
             preStop:
               exec:
@@ -151,25 +170,33 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 3
           resources:
+            limits:
+              memory: 1Gi
             requests:
               cpu: 100m
-              memory: 256Mi
-            limits:
               memory: 512Mi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
               drop: ["ALL"]
+          # Quarkus reads config/application.properties in the working directory.
+          workingDir: /deployments
           volumeMounts:
             - name: data
               mountPath: /var/lib/raft-config
             - name: tmp
               mountPath: /tmp
+            - name: settings
+              mountPath: /deployments/config
+              readOnly: true
       volumes:
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
+        - name: settings
+          configMap:
+            name: raft-config
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -218,6 +245,44 @@ spec:
         - protocol: TCP
           port: 8080
 ---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: raft-config-followers
+  labels:
+    app.kubernetes.io/name: raft-config
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: raft-config
+  policyTypes:
+    - Ingress
+  ingress:
+    - from:
+        - namespaceSelector: {}
+          podSelector:
+            matchLabels:
+              raft-config.quarkiverse.io/follower: "true"
+      ports:
+        - protocol: TCP
+          port: 7431
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: raft-config-backups
+  labels:
+    app.kubernetes.io/name: raft-config-backup
+  # The backups outlive the release.
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
+spec:
+  accessModes: ["ReadWriteOnce"]
+  resources:
+    requests:
+      storage: 1Gi
+---
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -236,7 +301,6 @@ spec:
             app.kubernetes.io/name: raft-config-backup
         spec:
           restartPolicy: Never
-          automountServiceAccountToken: false
           enableServiceLinks: false
           securityContext:
             runAsNonRoot: true
@@ -245,9 +309,21 @@ spec:
             fsGroup: 1001
             seccompProfile:
               type: RuntimeDefault
+          automountServiceAccountToken: false
           containers:
             - name: backup
               image: docker.io/curlimages/curl:8.15.0
+              resources:
+                requests:
+                  cpu: 10m
+                  memory: 32Mi
+                limits:
+                  memory: 64Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                readOnlyRootFilesystem: true
+                capabilities:
+                  drop: ["ALL"]
               env:
                 - name: BACKUP_URL
                   value: http://raft-config/raft-config/v1/backup
@@ -310,17 +386,6 @@ spec:
                   for old in $(ls -r "$BACKUP_DIRECTORY"/raft-config-*.backup); do
                     if [ $kept -eq 14 ]; then rm -f "$old"; elif is_backup "$old"; then kept=$((kept + 1)); fi
                   done
-              resources:
-                requests:
-                  cpu: 10m
-                  memory: 32Mi
-                limits:
-                  memory: 64Mi
-              securityContext:
-                allowPrivilegeEscalation: false
-                readOnlyRootFilesystem: true
-                capabilities:
-                  drop: ["ALL"]
               volumeMounts:
                 - name: backups
                   mountPath: /backups
@@ -328,15 +393,3 @@ spec:
             - name: backups
               persistentVolumeClaim:
                 claimName: raft-config-backups
----
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata:
-  name: raft-config-backups
-  labels:
-    app.kubernetes.io/name: raft-config-backup
-spec:
-  accessModes: ["ReadWriteOnce"]
-  resources:
-    requests:
-      storage: 1Gi

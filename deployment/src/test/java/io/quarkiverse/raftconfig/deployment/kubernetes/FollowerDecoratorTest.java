@@ -52,7 +52,7 @@ class FollowerDecoratorTest {
 
     @Test
     void theStoreHasTheSameNames() {
-        assertThat(Path.of("../k8s/store/followers.yaml")).content().contains(LABEL);
+        assertThat(Path.of("../k8s/store/members.yaml")).content().contains(LABEL);
         assertThat(Path.of("../k8s/store/secrets")).content().contains(SECRET + " --from-file=token=");
     }
 

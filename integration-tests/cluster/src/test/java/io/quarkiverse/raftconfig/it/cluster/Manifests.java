@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -127,6 +128,24 @@ final class Manifests {
         Matcher block = POD.matcher(Files.readString(page));
         assertThat(block.find()).as("a pod in %s", page).isTrue();
         return block.group(1);
+    }
+
+    /**
+     * Each value in a file with its path, such as {@code Service shop/spec/ports/http/port=80}. Comments in scripts are left
+     * out.
+     */
+    static List<String> fields(String file) throws IOException {
+        return documents(file).stream()
+                .flatMap(it -> fields(it.path("kind").asText() + " " + it.at("/metadata/name").asText(), it)).toList();
+    }
+
+    private static Stream<String> fields(String path, JsonNode node) {
+        if (node.isArray()) {
+            return IntStream.range(0, node.size()).boxed()
+                    .flatMap(i -> fields(path + "/" + node.get(i).path("name").asText(i.toString()), node.get(i)));
+        }
+        return node.isObject() ? node.properties().stream().flatMap(it -> fields(path + "/" + it.getKey(), it.getValue()))
+                : Stream.of(path + "=" + node.asText().replaceAll("(?m)^ *#.*\n", ""));
     }
 
     private static List<HasMetadata> read(String file) throws IOException {

@@ -235,35 +235,32 @@ class ManifestsTest {
         // given the names that a kustomization replaces, and the stages of a Dockerfile
         List<String> replaced = inAllManifests("- name: (\\S+)\\s+newName:").toList();
         Stream<String> images = inAllManifests("(?m)^(?: *image:|FROM) (\\S+)")
-                .filter(it -> !it.startsWith("java-") && !replaced.contains(it));
+                .filter(it -> !it.startsWith("java-") && !replaced.contains(it.replaceFirst(":.*", "")));
 
         // then all other names begin with a host, and so do the replacements
         assertThat(Stream.concat(images, inAllManifests("newName: (\\S+)"))).hasSizeGreaterThan(5)
                 .allMatch(it -> it.matches("[\\w-]+(\\.[\\w-]+)+/.+"));
     }
 
+    /** The store is generated from the chart. So all that the other tests show of the shop also holds for the chart. */
     @Test
-    void theStoreHasTheSameManifestsUnderItsOwnName() throws IOException {
-        List<String> renamed = new ArrayList<>();
+    void theStoreHasAllThatTheShopHas() throws IOException {
+        List<String> ofShop = new ArrayList<>();
         for (JsonNode file : Manifests.kustomization().path("resources")) {
-            renamed.add(Files.readString(Manifests.DIRECTORY.resolve(file.asText())).replaceAll("(?m)^ *#.*\n", "")
-                    .replace("shop", "raft-config"));
-        }
-        String expected = "# Generated from the manifests in k8s/, whose comments explain it. Don't edit it: add a patch to kustomization.yaml.\n"
-                + String.join("---\n", renamed);
-        Path members = Manifests.DIRECTORY.resolve("store/members.yaml");
-        if ("write".equals(System.getProperty("raft.manifests"))) {
-            Files.writeString(members, expected);
+            ofShop.addAll(Manifests.fields(file.asText()));
         }
 
-        assertThat(members).as("update it with -Draft.manifests=write").hasContent(expected);
+        assertThat(
+                ofShop.stream().map(it -> it.replace("shop", "raft-config")).filter(it -> !it.matches(".*/(memory|image)=.*")))
+                .hasSizeGreaterThan(150).isSubsetOf(Manifests.fields("store/members.yaml"));
     }
 
-    /** The first group of each match, in all files below {@code k8s/} and in the Dockerfile of the store. */
+    /** The first group of each match, in the Dockerfile of the store and in all files below {@code k8s/} but the chart. */
     private static Stream<String> inAllManifests(String pattern) throws IOException {
         List<String> texts = new ArrayList<>(List.of(Files.readString(Manifests.DIRECTORY.resolveSibling("store/Dockerfile"))));
         try (Stream<Path> files = Files.walk(Manifests.DIRECTORY)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+            for (Path file : files.filter(it -> Files.isRegularFile(it) && !it.startsWith(Manifests.DIRECTORY.resolve("chart")))
+                    .toList()) {
                 texts.add(Files.readString(file));
             }
         }

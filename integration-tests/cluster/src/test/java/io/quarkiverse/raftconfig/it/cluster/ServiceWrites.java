@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,7 +43,12 @@ final class ServiceWrites implements AutoCloseable {
 
     /** @param address of the Service */
     ServiceWrites(Kubernetes kubernetes, String address) {
-        client = kubernetes.startJava(Client.class, address, String.valueOf(NUMBERS * CLIENTS.incrementAndGet()));
+        this(kubernetes, address, "");
+    }
+
+    /** @param login a user, a colon and the password; empty for none */
+    ServiceWrites(Kubernetes kubernetes, String address, String login) {
+        client = kubernetes.startJava(Client.class, address, String.valueOf(NUMBERS * CLIENTS.incrementAndGet()), login);
         Thread reader = new Thread(this::read, "acknowledgements");
         reader.setDaemon(true);
         reader.start();
@@ -87,6 +93,11 @@ final class ServiceWrites implements AutoCloseable {
         }
     }
 
+    /** How often each failure has occurred since the last event began. */
+    synchronized Map<String, Integer> failures() {
+        return new TreeMap<>(failures);
+    }
+
     /** Waits until so many more are acknowledged. */
     void awaitMore(int count) {
         int before = count();
@@ -120,14 +131,14 @@ final class ServiceWrites implements AutoCloseable {
         private Client() {
         }
 
-        /** @param arguments the address of the Service, and the first number */
+        /** @param arguments the address of the Service, the first number, and the login */
         public static void main(String[] arguments) {
             ExecutorService threads = Executors.newCachedThreadPool();
             int first = Integer.parseInt(arguments[1]);
             long begunAt = System.nanoTime();
             for (int i = 0; !threads.isShutdown(); i++) {
                 int number = first + i;
-                threads.execute(() -> System.out.println(number + " " + write(arguments[0], number)));
+                threads.execute(() -> System.out.println(number + " " + write(arguments[0], arguments[2], number)));
                 LockSupport.parkNanos(begunAt + (i + 1) * INTERVAL.toNanos() - System.nanoTime());
             }
         }
@@ -136,7 +147,7 @@ final class ServiceWrites implements AutoCloseable {
             return "load.slot-" + number % PROPERTIES;
         }
 
-        private static String write(String address, int number) {
+        private static String write(String address, String login, int number) {
             try {
                 HttpURLConnection connection = (HttpURLConnection) URI
                         .create("http://" + address + "/raft-config/v1/properties/" + property(number)).toURL()
@@ -146,6 +157,10 @@ final class ServiceWrites implements AutoCloseable {
                 connection.setRequestMethod("PUT");
                 connection.setRequestProperty("Content-Type", "text/plain");
                 connection.setRequestProperty("Connection", "close");
+                if (!login.isEmpty()) {
+                    connection.setRequestProperty("Authorization",
+                            "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
+                }
                 connection.setDoOutput(true);
                 connection.getOutputStream().write(Integer.toString(number).getBytes(StandardCharsets.UTF_8));
                 return Integer.toString(connection.getResponseCode());

@@ -1,0 +1,196 @@
+package io.quarkiverse.raftconfig.it.cluster;
+
+import static io.quarkiverse.raftconfig.it.cluster.StoreOnKubernetes.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+import io.restassured.path.json.JsonPath;
+
+/** {@code k8s/chart} on a real Kubernetes, by the commands of {@code docs/how-to/helm.md}. */
+@EnabledIfSystemProperty(named = "kubernetes.directory", matches = ".+", disabledReason = "runs in the stage kubernetes")
+class KubernetesHelmIT {
+
+    private static final String PAGE = "how-to/helm.md";
+    private static final String VALUES = block("Install the store", 1).replace("registry.example.com", "docker.io/library");
+    private static final String KEYS = "kubectl -n config get secret raft-config-peers raft-config-secrets-key raft-config-env "
+            + "raft-config-backup -o jsonpath={.items[*].data}";
+    private static final String BANK = "quarkus.rest-client.bank.url";
+
+    private static StoreOnKubernetes store;
+
+    @BeforeAll
+    static void start() throws IOException {
+        store = new StoreOnKubernetes();
+        store.prepare();
+    }
+
+    @AfterAll
+    static void stop() {
+        if (store != null) {
+            store.close();
+        }
+    }
+
+    @BeforeEach
+    void writeValues() throws IOException {
+        store.write("values.yaml", VALUES);
+    }
+
+    /** The members would delay their stop, to keep their majority. */
+    @AfterEach
+    void deleteTheStore() {
+        store.shell("""
+                kubectl -n shop delete deployment,secret --all
+                kubectl delete namespace config --wait=false --ignore-not-found
+                kubectl -n config delete statefulset --all
+                kubectl -n config delete pod --all --force --grace-period=0
+                kubectl wait --for=delete namespace/config --timeout=4m""");
+    }
+
+    @Test
+    void theStoreKeepsItsSecretsFromInstallToUninstallAndBack() throws IOException {
+        // given a store with a secret, and a service that uses it
+        String notes = store.shell(block("Install the store", 2));
+        System.out.println(notes);
+        assertThat(notes).contains("port-forward service/raft-config 8090:80", "follow=raft-config-peers.config:7431");
+        String keys = store.shell(KEYS);
+        store.deploy("deployment", "orders");
+        store.asAdmin("echo http://localhost:8080/banks/new | raft-config set " + BANK + " --app orders --secret --force");
+        await().atMost(PATIENCE).during(Duration.ofSeconds(2)).until(() -> store.bankOf("shop", "orders").equals("new"));
+
+        String login = "admin:"
+                + store.shell("kubectl -n config get secret raft-config-env -o jsonpath={.data.ADMIN_PASSWORD} | base64 -d");
+        try (ServiceReads reads = store.reads("shop", "orders");
+                ServiceWrites writes = new ServiceWrites(store.kubernetes(), store.address("config", "raft-config"), login)) {
+            // when it gets another image and another setting, then no request to it or to the service fails
+            store.write("values.yaml", VALUES.replace("tag: \"1\"", "tag: \"2\"").replace("production", "upgraded"));
+            writes.during("upgrade", () -> store.shell(block("Change a setting, or upgrade", 1)));
+            System.out.println("orders: " + reads.answers());
+            assertThat(writes.failures()).isEmpty();
+            assertThat(reads.answers()).containsOnlyKeys("new");
+        }
+        assertThat(store.shell("kubectl -n config get pods --selector=app.kubernetes.io/name=raft-config "
+                + "-o jsonpath={.items[*].spec.containers[0].image}").split(" ", -1)).hasSize(3)
+                .allMatch(it -> it.endsWith(":2"));
+        assertThat(status().getString("storeName")).isEqualTo("upgraded");
+
+        // when it is scaled to five and back, then the new members get its values
+        store.shell(block("Add members", 0));
+        await().atMost(PATIENCE).until(() -> status().getList("membership.learners").size() == 2);
+        assertThat(store.asAdmin("raft-config status")).contains("raft-config-3", "raft-config-4");
+        store.shell(block("Change a setting, or upgrade", 1));
+        store.shell("kubectl -n config wait --for=delete pod/raft-config-3 pod/raft-config-4 --timeout=4m");
+
+        // when it is uninstalled, then its keys, volumes and backups remain
+        store.shell("""
+                kubectl -n config create job backup --from=cronjob/raft-config-backup
+                kubectl -n config wait --for=condition=complete job/backup --timeout=2m""");
+        store.shell(block("Uninstall", 0));
+        store.shell("kubectl -n config wait --for=delete pod --selector=app.kubernetes.io/name=raft-config --timeout=4m");
+        assertThat(store.shell("kubectl -n config get statefulset,service,cronjob,configmap,serviceaccount,role -o name"))
+                .doesNotContain("raft-config");
+        assertThat(store.shell("kubectl -n config get pvc -o name")).contains("data-raft-config-0", "raft-config-backups");
+
+        // when it is installed again, then a new pod of the service connects with the old token, and reads the secret
+        store.shell(block("Install the store", 2));
+        assertThat(store.shell(KEYS)).isEqualTo(keys);
+        store.shell("""
+                kubectl -n shop scale deployment/orders --replicas=0
+                kubectl -n shop wait --for=delete pod --selector=app.kubernetes.io/name=orders --timeout=2m
+                kubectl -n shop scale deployment/orders --replicas=1""");
+        assertThat(store.bankOf("shop", "orders")).isEqualTo("new");
+    }
+
+    @Test
+    void twoRenderingsThatAreAppliedLeaveTheKeysAsTheyAre() {
+        String apply = """
+                helm template raft-config k8s/chart -n config -f values.yaml --set members=1,voters=1 | tee -a rendered.yaml | kubectl apply -f -
+                kubectl -n config wait --for=condition=complete job/raft-config-secrets --timeout=2m
+                kubectl -n config logs job/raft-config-secrets
+                kubectl -n config delete job/raft-config-secrets""";
+        assertThat(store.shell("kubectl create namespace config\n" + apply)).contains("Created raft-config-secrets-key.");
+        String keys = store.shell(KEYS);
+
+        assertThat(store.shell(apply)).contains("Kept raft-config-peers.").doesNotContain("Created");
+
+        assertThat(store.shell(KEYS)).isEqualTo(keys).contains("APPLICATION_SIZE");
+        assertThat(store.shell("cat rendered.yaml")).doesNotContain("kind: Secret");
+    }
+
+    @Test
+    void anInstallationOfTheKustomizationMovesToTheChartWithItsData() {
+        // given
+        store.deployWithKustomize();
+        store.asAdmin("echo canary | raft-config set bank.password --app orders --secret --force");
+        JsonPath before = status();
+        String keys = store.shell(KEYS);
+
+        // when
+        store.shell(block("Move from `k8s/store` to the chart", 0));
+
+        // then
+        JsonPath after = status();
+        assertThat(after.getString("clusterId")).isEqualTo(before.getString("clusterId"));
+        assertThat(after.getString("storeName")).isEqualTo("production");
+        assertThat(after.getMap("secrets")).isEqualTo(before.getMap("secrets"));
+        assertThat(store.asAdmin("raft-config list --app orders")).contains("bank.password");
+        assertThat(store.shell(KEYS)).isEqualTo(keys);
+
+        // and Helm can change it from now on
+        store.shell(block("Change a setting, or upgrade", 1).replaceFirst("\n(?s).*", " --set backup.keep=7"));
+    }
+
+    @Test
+    void kubernetesAcceptsAllThatThePageTurnsOn() throws IOException {
+        // given the kinds of the Prometheus Operator
+        for (String kind : List.of("ServiceMonitor", "PrometheusRule")) {
+            store.write("kind.yaml", """
+                    apiVersion: apiextensions.k8s.io/v1
+                    kind: CustomResourceDefinition
+                    metadata: {name: %2$ss.monitoring.coreos.com}
+                    spec:
+                      group: monitoring.coreos.com
+                      scope: Namespaced
+                      names: {kind: %1$s, plural: %2$ss}
+                      versions:
+                        - {name: v1, served: true, storage: true,
+                           schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+                    """.formatted(kind, kind.toLowerCase(Locale.ROOT)));
+            store.shell("kubectl apply -f kind.yaml && kubectl wait --for=condition=established -f kind.yaml");
+        }
+        store.write("values.yaml", VALUES + block("Let people in", 0) + block("Let people in", 2) + block("Monitor it", 0)
+                + block("Keep backups, and close ports", 0) + "openShift: true\n");
+
+        // when
+        String accepted = store
+                .shell("""
+                        kubectl create namespace config
+                        helm template raft-config k8s/chart -n config -f values.yaml | kubectl apply --dry-run=server --validate=strict -f -""");
+
+        // then
+        assertThat(accepted).contains("ingress.networking.k8s.io/raft-config",
+                "servicemonitor.monitoring.coreos.com/raft-config",
+                "prometheusrule.monitoring.coreos.com/raft-config", "configmap/raft-config-dashboard");
+    }
+
+    private static JsonPath status() {
+        return JsonPath
+                .from(store.asAdmin("curl -sf -u \"admin:$RAFT_CONFIG_PASSWORD\" $RAFT_CONFIG_STORE/raft-config/v1/status"));
+    }
+
+    private static String block(String heading, int index) {
+        return StorePage.blocks(PAGE, heading).get(index);
+    }
+}

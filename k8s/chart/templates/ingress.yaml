@@ -1,0 +1,31 @@
+{{- $name := include "raft-config.name" . -}}
+{{- with .Values.ingress }}
+{{- if .enabled -}}
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  {{- include "raft-config.metadata" (list $ "" "") | nindent 2 }}
+  {{- with .annotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  {{- with .className }}
+  ingressClassName: {{ . }}
+  {{- end }}
+  tls:
+    - hosts: [{{ .host | quote }}]
+      secretName: {{ .tlsSecretName | default (print $name "-tls") }}
+  rules:
+    - host: {{ .host | quote }}
+      http:
+        paths:
+          - path: /raft-config
+            pathType: Prefix
+            backend:
+              service:
+                name: {{ $name }}
+                port:
+                  name: http
+{{- end }}
+{{- end }}

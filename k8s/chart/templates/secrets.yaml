@@ -1,0 +1,105 @@
+{{- /*
+No template generates a key: Argo CD renders charts without "lookup", so each sync would replace it, and the stored secrets would
+be lost. This Job does what the script k8s/store/secrets does. Its Secrets belong to no release, so they outlive it.
+*/ -}}
+{{- $name := include "raft-config.name" . -}}
+{{- if .Values.secrets.create -}}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  {{- include "raft-config.metadata" (list . "-secrets" "-secrets") | nindent 2 }}
+  annotations:
+    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook-weight: "0"
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  {{- include "raft-config.metadata" (list . "-secrets" "-secrets") | nindent 2 }}
+  annotations:
+    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook-weight: "0"
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+rules:
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [create]
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [{{ $name }}-peers]
+    verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  {{- include "raft-config.metadata" (list . "-secrets" "-secrets") | nindent 2 }}
+  annotations:
+    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook-weight: "1"
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: {{ $name }}-secrets
+subjects:
+  - kind: ServiceAccount
+    name: {{ $name }}-secrets
+    namespace: {{ .Release.Namespace | quote }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  {{- include "raft-config.metadata" (list . "-secrets" "-secrets") | nindent 2 }}
+  annotations:
+    helm.sh/hook: pre-install,pre-upgrade
+    helm.sh/hook-weight: "2"
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+spec:
+  # For those who apply the output of "helm template". There, nothing else deletes the Job.
+  ttlSecondsAfterFinished: 600
+  template:
+    metadata:
+      labels:
+        # A sidecar would keep the Job from ending.
+        sidecar.istio.io/inject: "false"
+    spec:
+      {{- include "raft-config.jobPod" . | nindent 6 }}
+      serviceAccountName: {{ $name }}-secrets
+      containers:
+        - name: secrets
+          {{- include "raft-config.jobContainer" . | nindent 10 }}
+          command:
+            - sh
+            - -ec
+            - |
+              cd /var/run/secrets/kubernetes.io/serviceaccount
+              secrets="https://kubernetes.default.svc/api/v1/namespaces/$(cat namespace)/secrets"
+              status() { curl -sS --max-time 30 --noproxy '*' --cacert ca.crt --oauth2-bearer "$(cat token)" -o /dev/null -w '%{http_code}' "$@"; }
+              fail() { echo "Kubernetes has returned status $2 for the Secret $1." >&2; exit 1; }
+
+              random_secret() { # NAME KEY [MORE_JSON]
+                value=$(od -An -v -N32 -tx1 /dev/urandom | tr -d ' \n')
+                [ ${#value} = 64 ]
+                code=$(printf '{"metadata": {"name": "%s"}, "stringData": {"%s": "%s"%s}}' "$1" "$2" "$value" "${3:-}" |
+                  status -H 'Content-Type: application/json' --data-binary @- "$secrets")
+                case $code in
+                  201) echo "Created $1." ;;
+                  409) echo "Kept $1." ;;
+                  *) fail "$1" "$code" ;;
+                esac
+              }
+
+              # Only a new store gets a key and a limit for applications. The peer secret shows that it is not new, so it comes later.
+              code=$(status "$secrets/{{ $name }}-peers")
+              case $code in
+                200) ;;
+                404)
+                  random_secret {{ $name }}-secrets-key key
+                  random_secret {{ $name }}-env ADMIN_PASSWORD ', "APPLICATION_SIZE": "1M"' ;;
+                *) fail {{ $name }}-peers "$code" ;;
+              esac
+              random_secret {{ $name }}-peers secret
+              random_secret {{ $name }}-env ADMIN_PASSWORD
+              random_secret {{ $name }}-backup password ', "user": "backup"'
+{{- end }}

@@ -1,0 +1,113 @@
+# docs/how-to/helm.md shows how to use these values. All resources are named after the release.
+
+image:
+  # Built from store/Dockerfile.
+  repository: ghcr.io/quarkiverse/quarkus-raft-config-store
+  # The default is the version of the chart.
+  tag: ""
+  pullPolicy: ""
+imagePullSecrets: []
+
+# The number of pods. Those beyond the voters get every change and serve services, but don't count for the majority.
+members: 3
+# The number of pods that found the store and vote. Choose it for the first installation, and don't change it afterwards.
+voters: 3
+
+# The volume of each member. Kubernetes does not let you change these two later.
+storage:
+  size: 1Gi
+  className: ""
+
+# Half of the memory limit is the heap, which holds the properties and the history of all applications.
+resources:
+  requests:
+    cpu: 100m
+    memory: 512Mi
+  limits:
+    memory: 1Gi
+
+# Settings of the store by their full names, such as "quarkus.raft-config.store-name: production". A change restarts the members
+# one by one. Don't write a password here: refer to a variable of the Secret RELEASE-env, as in ${OLGA_PASSWORD}.
+settings: {}
+# The same as the text of an application.properties, for "--set-file settingsFile=FILE". The map above wins.
+settingsFile: ""
+# A ConfigMap of your own with the key application.properties. It replaces all settings that this chart would write.
+existingSettings: ""
+
+secrets:
+  # A Job creates the Secrets that are missing, and never changes one. With false, create them yourself before you install.
+  create: true
+
+# Logins with OpenID Connect. The password of admin still works.
+oidc:
+  enabled: false
+  # Such as https://keycloak.example.com/realms/shop.
+  serverUrl: ""
+  clientId: ""
+  # An existing Secret with the secret of that client.
+  clientSecret:
+    name: ""
+    key: client-secret
+  # The public client with which people run "raft-config login".
+  commandClientId: ""
+
+backup:
+  enabled: true
+  schedule: "0 3 * * *"
+  # How many backups are kept.
+  keep: 14
+  size: 1Gi
+  className: ""
+
+# The image of the Jobs for backups and Secrets. It needs sh and curl.
+jobImage: docker.io/curlimages/curl:8.15.0
+
+networkPolicy:
+  enabled: true
+  # Who reaches the HTTP API, the console and the metrics, as the "from" of a NetworkPolicy. Empty for everybody.
+  httpFrom: []
+  # Who reaches the port for services. They still need a token.
+  followersFrom:
+    - namespaceSelector: {}
+      podSelector:
+        matchLabels:
+          raft-config.quarkiverse.io/follower: "true"
+  # Opens the tunnel of Istio's ambient mode. All pods of the mesh then reach all ports.
+  istioAmbient: false
+
+# Serves the console and the HTTP API with TLS. Health checks and metrics are not exposed.
+ingress:
+  enabled: false
+  host: ""
+  className: ""
+  # The Secret with the certificate. The default is RELEASE-tls.
+  tlsSecretName: ""
+  annotations: {}
+
+# These two need the Prometheus Operator. Add the labels that your Prometheus selects.
+serviceMonitor:
+  enabled: false
+  interval: 30s
+  labels: {}
+prometheusRule:
+  enabled: false
+  labels: {}
+
+# A ConfigMap that Grafana's sidecar finds by these labels.
+dashboard:
+  enabled: false
+  labels:
+    grafana_dashboard: "1"
+
+# Leaves the user and the groups to OpenShift, whose profile restricted-v2 rejects pods that choose them.
+openShift: false
+
+# For the members. Node selector and tolerations also apply to the Jobs.
+podLabels: {}
+podAnnotations: {}
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
