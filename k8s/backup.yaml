@@ -17,6 +17,8 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 3
+      # A Job that hangs would prevent all later backups.
+      activeDeadlineSeconds: 3600
       template:
         metadata:
           labels:

@@ -65,7 +65,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
 
   image:
-    needs: publish
+    needs: command
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
@@ -91,5 +91,7 @@ jobs:
       # After the image, so that no chart refers to an image that is missing.
       - name: Push the chart
         run: |
-          helm package k8s/chart --version "$GITHUB_REF_NAME" --app-version "$GITHUB_REF_NAME" --destination target/chart
+          gh release download "$GITHUB_REF_NAME" --pattern '*.tgz' --dir target/chart
           helm push target/chart/*.tgz "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
+        env:
+          GH_TOKEN: ${{ github.token }}

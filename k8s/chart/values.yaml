@@ -3,15 +3,15 @@
 image:
   # Built from store/Dockerfile.
   repository: ghcr.io/quarkiverse/quarkus-raft-config-store
-  # The default is the version of the chart.
+  # In quotes, because YAML reads 1.0 as the number 1. The default is the version of the chart.
   tag: ""
   pullPolicy: ""
 imagePullSecrets: []
 
-# The number of pods. Those beyond the voters get every change and serve services, but don't count for the majority.
-members: 3
-# The number of pods that found the store and vote. Choose it for the first installation, and don't change it afterwards.
-voters: 3
+# The number of members. Those beyond the founders get every change and serve services, but don't count for the majority.
+replicaCount: 3
+# The number of pods that create the store and vote. Choose it for the first installation, and don't change it afterwards.
+founders: 3
 
 # The volume of each member. Kubernetes does not let you change these two later.
 storage:
@@ -28,14 +28,17 @@ resources:
 
 # Settings of the store by their full names, such as "quarkus.raft-config.store-name: production". A change restarts the members
 # one by one. Don't write a password here: refer to a variable of the Secret RELEASE-env, as in ${OLGA_PASSWORD}.
+# Put quotes around a value that YAML would change, such as "1.10" or "0777".
 settings: {}
 # The same as the text of an application.properties, for "--set-file settingsFile=FILE". The map above wins.
 settingsFile: ""
-# A ConfigMap of your own with the key application.properties. It replaces all settings that this chart would write.
+# A ConfigMap of your own with the key application.properties. It replaces all settings that this chart would write, also the
+# address of the console. After you change it, restart the members yourself.
 existingSettings: ""
 
 secrets:
-  # A Job creates the Secrets that are missing, and never changes one. With false, create them yourself before you install.
+  # A Job creates the Secrets of a new store, and never changes one. It fails if the peer secret exists and the key is
+  # missing. With false, create the Secrets yourself before you install.
   create: true
 
 # Logins with OpenID Connect. The password of admin still works.

@@ -196,7 +196,7 @@ spec:
             sizeLimit: 64Mi
         - name: settings
           configMap:
-            name: raft-config
+            name: "raft-config"
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain
@@ -295,6 +295,7 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 3
+      activeDeadlineSeconds: 3600
       template:
         metadata:
           labels:

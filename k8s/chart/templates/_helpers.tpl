@@ -1,4 +1,4 @@
-{{/* With a longer name, that of the CronJob would be too long. A Service's must begin with a letter. */}}
+{{/* The name of a CronJob has at most 52 characters, and the name of a Service must begin with a letter. */}}
 {{- define "raft-config.name" -}}
 {{- if not (regexMatch "^[a-z][a-z0-9-]{0,39}$" .Release.Name) -}}
 {{- fail "The name of the release must begin with a letter, and have at most 40 letters, digits and hyphens." -}}
@@ -69,9 +69,9 @@ securityContext:
 {{/* A value of "settings" as a properties file has it. Helm reads every number as a float, and would print 2e+07. */}}
 {{- define "raft-config.settingValue" -}}
 {{- if kindIs "slice" . -}}
-{{- range $i, $element := . }}{{ if $i }},{{ end }}{{ include "raft-config.settingValue" $element }}{{ end -}}
+{{- range $i, $element := . }}{{ if $i }},{{ end }}{{ include "raft-config.settingValue" $element | replace "," "\\\\," }}{{ end -}}
 {{- else if kindIs "string" . -}}
-{{- . | replace "\\" "\\\\" | replace "\n" "\\n" -}}
+{{- . | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" -}}
 {{- else -}}
 {{- toJson . -}}
 {{- end -}}
@@ -105,9 +105,9 @@ quarkus.oidc.authentication.cookie-force-secure=true
 {{- end }}
 {{- end }}
 {{- with .Values.settingsFile }}
-{{ . | replace "\r\n" "\n" | trimPrefix "\ufeff" }}
-{{- end }}
+{{ . | replace "\r\n" "\n" | replace "\r" "\n" | trimPrefix "\ufeff" }}
+{{ end }}
 {{- range $name, $value := .Values.settings }}
-{{ $name }}={{ include "raft-config.settingValue" $value }}
+{{ $name }}={{ regexReplaceAll "^\\s" (include "raft-config.settingValue" $value) "\\$0" }}
 {{- end }}
 {{- end -}}

@@ -1,6 +1,6 @@
 {{- $name := include "raft-config.name" . -}}
 {{- if .Values.backup.enabled }}
-{{- /* A Job can't be changed, so its name depends on what it has. */ -}}
+{{- /* A Job can't be changed, so its name includes a hash of its pod. */ -}}
 {{- $hash := print (include "raft-config.jobPod" .) (include "raft-config.jobContainer" .) .Chart.Version | sha256sum | trunc 8 -}}
 # Most storage classes create a volume only when a pod needs it. Without this Job, "helm install --wait" would wait for the first
 # nightly backup.
@@ -10,6 +10,10 @@ metadata:
   {{- include "raft-config.metadata" (list . (print "-volume-" $hash) "-backup") | nindent 2 }}
 spec:
   template:
+    metadata:
+      labels:
+        # A sidecar would keep the Job from ending.
+        sidecar.istio.io/inject: "false"
     spec:
       {{- include "raft-config.jobPod" . | nindent 6 }}
       automountServiceAccountToken: false

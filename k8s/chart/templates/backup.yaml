@@ -10,6 +10,7 @@ spec:
   jobTemplate:
     spec:
       backoffLimit: 3
+      activeDeadlineSeconds: 3600
       template:
         metadata:
           labels:
@@ -101,7 +102,7 @@ metadata:
 spec:
   accessModes: ["ReadWriteOnce"]
   {{- with .Values.backup.className }}
-  storageClassName: {{ . }}
+  storageClassName: {{ quote . }}
   {{- end }}
   resources:
     requests:

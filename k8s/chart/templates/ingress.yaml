@@ -11,11 +11,11 @@ metadata:
   {{- end }}
 spec:
   {{- with .className }}
-  ingressClassName: {{ . }}
+  ingressClassName: {{ quote . }}
   {{- end }}
   tls:
     - hosts: [{{ .host | quote }}]
-      secretName: {{ .tlsSecretName | default (print $name "-tls") }}
+      secretName: {{ .tlsSecretName | default (print $name "-tls") | quote }}
   rules:
     - host: {{ .host | quote }}
       http:

@@ -1,6 +1,6 @@
 {{- /*
 No template generates a key: Argo CD renders charts without "lookup", so each sync would replace it, and the stored secrets would
-be lost. This Job does what the script k8s/store/secrets does. Its Secrets belong to no release, so they outlive it.
+be lost. This Job creates the same Secrets as the script k8s/store/secrets. Its Secrets belong to no release, so they outlive it.
 */ -}}
 {{- $name := include "raft-config.name" . -}}
 {{- if .Values.secrets.create -}}
@@ -27,7 +27,7 @@ rules:
     verbs: [create]
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [{{ $name }}-peers]
+    resourceNames: [{{ $name }}-peers, {{ $name }}-secrets-key]
     verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -54,10 +54,12 @@ metadata:
   annotations:
     helm.sh/hook: pre-install,pre-upgrade
     helm.sh/hook-weight: "2"
+    helm.sh/hook-output-log-policy: hook-failed
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
   # For those who apply the output of "helm template". There, nothing else deletes the Job.
   ttlSecondsAfterFinished: 600
+  backoffLimit: 2
   template:
     metadata:
       labels:
@@ -90,15 +92,24 @@ spec:
                 esac
               }
 
-              # Only a new store gets a key and a limit for applications. The peer secret shows that it is not new, so it comes later.
-              code=$(status "$secrets/{{ $name }}-peers")
-              case $code in
-                200) ;;
-                404)
-                  random_secret {{ $name }}-secrets-key key
-                  random_secret {{ $name }}-env ADMIN_PASSWORD ', "APPLICATION_SIZE": "1M"' ;;
-                *) fail {{ $name }}-peers "$code" ;;
-              esac
+              exists() {
+                code=$(status "$secrets/$1")
+                case $code in
+                  200) ;;
+                  404) return 1 ;;
+                  *) fail "$1" "$code" ;;
+                esac
+              }
+
+              # Only a new store gets a key, and a limit for applications. The peer secret marks an existing store, so it is created later.
+              if ! exists {{ $name }}-peers; then
+                random_secret {{ $name }}-secrets-key key
+                random_secret {{ $name }}-env ADMIN_PASSWORD ', "APPLICATION_SIZE": "1M"'
+              elif ! exists {{ $name }}-secrets-key; then
+                echo "The Secret {{ $name }}-peers exists, but {{ $name }}-secrets-key is missing. If the store had that key, put it back." >&2
+                echo "Otherwise create it, or set secrets.create=false to store passwords in clear text." >&2
+                exit 1
+              fi
               random_secret {{ $name }}-peers secret
               random_secret {{ $name }}-env ADMIN_PASSWORD
               random_secret {{ $name }}-backup password ', "user": "backup"'

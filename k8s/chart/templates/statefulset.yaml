@@ -1,7 +1,8 @@
 {{- /* The comments in k8s/statefulset.yaml say what breaks without each part. */ -}}
 {{- $name := include "raft-config.name" . -}}
-{{- if lt (int .Values.members) (int .Values.voters) }}
-{{- fail "members must be at least voters. With fewer pods, the store could not be founded, or could lose its majority." }}
+{{- $voters := max .Values.founders (get .Values.settings "quarkus.raft-config.voters" | default 0) }}
+{{- if lt (int .Values.replicaCount) $voters }}
+{{- fail (printf "replicaCount must be at least %d, the number of voters. With fewer pods, the store could lose its majority." $voters) }}
 {{- end }}
 {{- /* With this annotation, new settings restart the members. */ -}}
 {{- $annotations := deepCopy .Values.podAnnotations }}
@@ -14,7 +15,7 @@ metadata:
   {{- include "raft-config.metadata" (list . "" "") | nindent 2 }}
 spec:
   serviceName: {{ $name }}-peers
-  replicas: {{ .Values.members }}
+  replicas: {{ .Values.replicaCount }}
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
@@ -43,7 +44,7 @@ spec:
       {{- . | nindent 6 }}
       {{- end }}
       {{- with .Values.priorityClassName }}
-      priorityClassName: {{ . }}
+      priorityClassName: {{ quote . }}
       {{- end }}
       affinity:
         podAntiAffinity:
@@ -63,7 +64,7 @@ spec:
               app.kubernetes.io/name: {{ $name }}
       containers:
         - name: raft-config
-          image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion | toJson | trimAll "\"" }}
+          image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
           {{- with .Values.image.pullPolicy }}
           imagePullPolicy: {{ . }}
           {{- end }}
@@ -85,7 +86,7 @@ spec:
             - name: QUARKUS_RAFT_CONFIG_DISCOVERY_SERVICE
               value: {{ $name }}-peers
             - name: QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS
-              value: {{ .Values.voters | quote }}
+              value: {{ .Values.founders | quote }}
             - name: QUARKUS_RAFT_CONFIG_MEMBERS
               value: ""
             - name: QUARKUS_RAFT_CONFIG_JOIN
@@ -189,7 +190,7 @@ spec:
             sizeLimit: 64Mi
         - name: settings
           configMap:
-            name: {{ .Values.existingSettings | default $name }}
+            name: {{ .Values.existingSettings | default $name | quote }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -202,7 +203,7 @@ spec:
       spec:
         accessModes: ["ReadWriteOnce"]
         {{- with .Values.storage.className }}
-        storageClassName: {{ . }}
+        storageClassName: {{ quote . }}
         {{- end }}
         resources:
           requests:

@@ -56,7 +56,8 @@ final class RestoreCommand implements Runnable {
         addTokens(lines, restored, false, "Tokens in the backup. Withdraw again those that you have withdrawn since:");
         if (restored.has("pausedWebhooks")) {
             lines.addAll(List.of("", "Webhooks in the backup: " + restored.text("pausedWebhooks")
-                    + ". They send nothing until you run: raft-config webhook resume"));
+                    + ". They are paused. Unless this is a rehearsal, run: raft-config webhook resume"
+                    + (context.storeName == null ? "" : " --store " + context.storeName)));
         }
         return lines;
     }

@@ -43,6 +43,7 @@ final class WebhookCommand {
                     : List.of(line, "Its signing key, which the store can't show again: " + added.text("signingKey"));
         });
         context.requirePrinted();
+        KnownApplications.warnIfUnknown(context);
     }
 
     @Command(header = { "raft-config webhook list --app orders",
@@ -78,7 +79,8 @@ final class WebhookCommand {
 
     private static String why(Json result) {
         return switch (result.text("error")) {
-            case "" -> "the endpoint has returned status " + result.text("status") + ". Check its URL and the format.";
+            case "" -> "the endpoint has returned status " + result.text("status")
+                    + (result.text("status").equals("410") ? ". The webhook is off until a test succeeds." : ".");
             case "timeout" -> "the endpoint has not answered in time.";
             case "unreachable" -> "the store can't connect to the endpoint. Check its host and port, and the store's proxy.";
             case "tls-failed" -> "the TLS handshake has failed. The store's JVM may not trust the certificate of the endpoint.";

@@ -129,7 +129,11 @@ public record StoredSecrets(RetryingNodeClient nodeClient, WriteValidator valida
 
     private String clear(Property property) {
         Property clear = encryption().clear(property);
-        if (clear == null) {
+        if (clear == null && StoredWebhook.isStored(property.name())) {
+            throw RejectedWrite.conflict("The URL of the webhook " + StoredWebhook.idIn(property.name()) + " "
+                    + encryption().whyUnreadable(property.value())
+                    + ". If that key is lost, remove the webhook, and add it again");
+        } else if (clear == null) {
             throw RejectedWrite.conflict(
                     InternalNames.propertyOf(property.name()) + " " + encryption().whyUnreadable(property.value()));
         }

@@ -242,6 +242,11 @@ public sealed class ClientVisibleState permits DecryptedState {
         return StoredWebhook.in(stored);
     }
 
+    /** The webhook of an earlier state as it is in this one; null if it was removed. */
+    public @Nullable StoredWebhook webhook(StoredWebhook earlier) {
+        return earlier.asIn(stored);
+    }
+
     /** Cheaper than {@link #webhooks}. */
     public boolean hasWebhooks() {
         return StoredWebhook.isAnyIn(stored);

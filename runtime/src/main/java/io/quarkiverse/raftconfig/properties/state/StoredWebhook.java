@@ -88,6 +88,12 @@ public record StoredWebhook(String id, @Nullable String application, Property de
                 Objects.requireNonNull(state.find(progressName(id, owner))));
     }
 
+    /** The same webhook in a later state; null if it was removed. */
+    @Nullable
+    StoredWebhook asIn(PublishedState later) {
+        return later.find(description.name()) == null ? null : of(description, later);
+    }
+
     static boolean isAnyIn(PublishedState state) {
         String first = state.properties().ceilingKey(PREFIX);
         return first != null && isStored(first);

@@ -270,7 +270,7 @@ class FrameFormatTest {
         response(new PeerResponse.ProposalApplied(7, bytes), "01 01 0000000e 0000000000000007 00000002 0a0b");
         response(new PeerResponse.ReadIndex(7), "01 02 00000008 0000000000000007");
         response(new PeerResponse.Failed(RequestFailure.STORE_FULL, "ab"), "01 03 00000007 03 00000002 6162");
-        assertThat(types(PeerRequest.class)).hasSize(14);
+        assertThat(types(PeerRequest.class)).hasSize(15);
         assertThat(PeerResponse.class.getPermittedSubclasses()).hasSize(12);
         for (RequestFailure kind : RequestFailure.values()) {
             PeerResponse failed = new PeerResponse.Failed(kind, "");

@@ -101,7 +101,9 @@ class KubernetesHelmIT {
         store.shell("kubectl -n config wait --for=delete pod --selector=app.kubernetes.io/name=raft-config --timeout=4m");
         assertThat(store.shell("kubectl -n config get statefulset,service,cronjob,configmap,serviceaccount,role -o name"))
                 .doesNotContain("raft-config");
-        assertThat(store.shell("kubectl -n config get pvc -o name")).contains("data-raft-config-0", "raft-config-backups");
+        assertThat(store.shell("kubectl -n config get pvc -o name")).contains("data-raft-config-0");
+        store.shell(block("Get a backup out of its volume", 0));
+        assertThat(store.shell("head -c 8 store.backup")).isEqualTo("RAFTCFBK");
 
         // when it is installed again, then a new pod of the service connects with the old token, and reads the secret
         store.shell(block("Install the store", 2));
@@ -116,7 +118,7 @@ class KubernetesHelmIT {
     @Test
     void twoRenderingsThatAreAppliedLeaveTheKeysAsTheyAre() {
         String apply = """
-                helm template raft-config k8s/chart -n config -f values.yaml --set members=1,voters=1 | tee -a rendered.yaml | kubectl apply -f -
+                helm template raft-config k8s/chart -n config -f values.yaml --set replicaCount=1,founders=1 | tee -a rendered.yaml | kubectl apply -f -
                 kubectl -n config wait --for=condition=complete job/raft-config-secrets --timeout=2m
                 kubectl -n config logs job/raft-config-secrets
                 kubectl -n config delete job/raft-config-secrets""";
@@ -127,6 +129,11 @@ class KubernetesHelmIT {
 
         assertThat(store.shell(KEYS)).isEqualTo(keys).contains("APPLICATION_SIZE");
         assertThat(store.shell("cat rendered.yaml")).doesNotContain("kind: Secret");
+
+        // and if the key is missing, then no other one is made
+        assertThat(store.shell("kubectl -n config delete secret raft-config-secrets-key\n"
+                + apply.replace("=complete", "=failed"))).contains("raft-config-secrets-key is missing")
+                .doesNotContain("Created");
     }
 
     @Test

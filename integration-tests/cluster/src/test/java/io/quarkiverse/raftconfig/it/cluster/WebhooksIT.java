@@ -158,6 +158,8 @@ class WebhooksIT {
 
             // then
             assertThat(shell.run("raft-config webhook test " + id).success()).contains("accepted");
+            assertThat(receiver.requests("/events")).extracting(it -> it.json().getString("type"))
+                    .containsExactly("webhook.tested");
         }
     }
 

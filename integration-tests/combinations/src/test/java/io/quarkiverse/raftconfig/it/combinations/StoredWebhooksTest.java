@@ -44,7 +44,8 @@ class StoredWebhooksTest {
     @ValueSource(strings = { "https://example.org/canary", "http://chat.example.com/canary",
             "https://chat.example.com:8443/canary",
             "https://chat.example.com@example.org/canary", "https://example.org/canary#.example.com", "file:///canary",
-            "https://canary@chat.example.com/", "chat.example.com/canary", "https://chat.example.com/a canary", "" })
+            "https://canary@chat.example.com/", "chat.example.com/canary", "https://chat.example.com/a canary",
+            "https://chat.example.com/canary\\ud800", "" })
     void aUrlThatIsInvalidOrNotAllowedIsRejectedWithoutRepeatingIt(String url) {
         assertThat(installation.send(member, add(url)).toString()).startsWith("400").contains("url").doesNotContain("canary");
         assertThat(installation.revision()).isZero();

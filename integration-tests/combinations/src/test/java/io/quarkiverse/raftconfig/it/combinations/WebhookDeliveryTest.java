@@ -148,7 +148,8 @@ class WebhookDeliveryTest {
         write("skipped");
         installation.time().passMillis(5 * MINUTE);
 
-        // when it is back
+        // when it is back, after other revisions
+        installation.json(member, put("%billing.x", 1));
         endpoints.answer(orders, 204);
         installation.time().passMillis(10 * MINUTE);
         write("later");
@@ -156,6 +157,9 @@ class WebhookDeliveryTest {
         // then
         assertThat(endpoints.summaries(orders)).containsExactly("events.missed", "properties.changed [\"later\"]");
         assertThat(endpoints.events(orders).get(0).data().get("fromRevision").asLong()).isEqualTo(2);
+        assertThat(endpoints.attempts(orders).stream().map(Attempt::event)
+                .filter(it -> it.type() == WebhookEvent.Type.EVENTS_MISSED))
+                .hasSizeGreaterThan(1).containsOnly(endpoints.events(orders).get(0));
     }
 
     @Test

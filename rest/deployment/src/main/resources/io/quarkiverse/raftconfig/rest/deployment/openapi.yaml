@@ -1784,7 +1784,7 @@ paths:
       operationId: raftConfigTestWebhook
       summary: Send a test event
       description: >-
-        The leader sends the event `webhook.tested` once, and waits for three quarters of `timeout`. If the endpoint accepts it, the
+        The leader sends the event `webhook.tested` once, and waits for three quarters of `timeout`, which is 20s here by default. If the endpoint accepts it, the
         webhook is turned on again, and the events that wait for it are sent at once.
       parameters:
         - $ref: '#/components/parameters/RaftConfigWebhookId'

@@ -30,9 +30,9 @@ public class MetricsChapter {
     private static final Pattern SCRAPED = Pattern.compile(
             "^(raft_config_\\w+?)(_total|_bytes|_days|_seconds_(count|sum|max))?[{ ]",
             Pattern.MULTILINE);
-    /** Those that a cluster of one without certificate files does not have. */
+    /** Those that a cluster of one without certificate files and webhooks does not have. */
     private static final Set<String> OF_OTHERS = Set.of("raft.config.peer.round.trip", "raft.config.peer.lag",
-            "raft.config.certificate.remaining");
+            "raft.config.certificate.remaining", "raft.config.webhook.failing");
 
     private static String scraped() {
         return given().get("/q/metrics").then().statusCode(200).extract().asString();

@@ -21,7 +21,7 @@ public record RequestTimeout(Duration whole, long begunNanos) {
     private static final Duration MIN = Duration.ofMillis(1);
 
     /** @param text null for the default */
-    static RequestTimeout of(@Nullable String text, RequestChecks checks, TimeLimits limits) {
+    public static RequestTimeout of(@Nullable String text, RequestChecks checks, TimeLimits limits) {
         Duration whole = text == null ? null : duration(text);
         if (text != null && whole == null) {
             checks.addViolation("timeout", "must be a duration such as 300ms or 2s");

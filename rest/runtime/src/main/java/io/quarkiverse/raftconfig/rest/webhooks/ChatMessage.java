@@ -50,7 +50,7 @@ final class ChatMessage {
             case PROPOSAL_ENDED -> person(data) + " has " + proposal.path("outcome").asText() + " proposal "
                     + proposal.get("revision") + " for " + names(data) + ".";
             case PLAN_DROPPED -> "The change of " + names(data) + " that " + person(data)
-                    + " had planned was rejected when it was due. The history has the reason.";
+                    + " had planned was dropped. The history has the reason.";
             case START_FAILED -> "New instances fail to start. Don't restart those that still run." + (!data.has("names") ? ""
                     : " Changed since the last good start: "
                             + (data.get("names").isEmpty() ? "no stored property" : names(data))

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the proxy by the variables {@code https_proxy}, {@code http_proxy} and {@code no_proxy}, which the JDK ignores.
- * Without
- * them, the JDK's system properties apply, such as {@code https.proxyHost}.
+ * Without them, the JDK's system properties apply, such as {@code https.proxyHost}.
  */
 final class EnvironmentProxy extends ProxySelector {
 

@@ -50,6 +50,11 @@ public record Webhook(StoredWebhook stored, WebhookFormat format, String origin,
                 Expectation.revision(stored.progress().revision()));
     }
 
+    /** @param clusterId of this store */
+    boolean isPausedIn(String clusterId) {
+        return !cluster.equals(clusterId);
+    }
+
     public String id() {
         return stored.id();
     }

@@ -29,10 +29,12 @@ final class WebhookDelivery {
     private Webhook webhook;
     /** The webhook has all events up to this revision. */
     private long revision;
-    /** That of the last event that it has accepted. Revisions without events are no reason to store its progress. */
+    /** The revision of the last event that the endpoint has accepted. Only an event is a reason to store the progress. */
     private long revisionOfLastEvent;
     /** The ids of the events for the starts that are failing now, as far as it has accepted them. */
     private final Set<String> reportedStarts = new HashSet<>();
+    /** The report of missed events, until it is accepted. A new one would have another range, and so another id. */
+    private @Nullable WebhookEvent missed;
     private @Nullable DeliveryResult lastResult;
     private boolean isSending;
     private long notBeforeMillis = Long.MIN_VALUE;
@@ -56,6 +58,10 @@ final class WebhookDelivery {
     void update(Webhook stored) {
         webhook = stored;
         revision = Math.max(revision, stored.revision());
+        // A revision that writes its secret again changes the key of the store. It drops the history, but has no event.
+        if (revision + 1 == stored.stored().secret().revision()) {
+            revision++;
+        }
     }
 
     private boolean isOff() {
@@ -71,7 +77,8 @@ final class WebhookDelivery {
         }
         WebhookEvent next = nextFailedStart(events, failedStarts);
         if (next == null) {
-            next = events.firstAfter(revision, now);
+            next = missed != null ? missed : events.firstAfter(revision, now);
+            missed = next != null && next.type() == WebhookEvent.Type.EVENTS_MISSED ? next : null;
         }
         if (next == null) {
             revision = Math.max(revision, newestRevision);
@@ -100,6 +107,7 @@ final class WebhookDelivery {
         } else {
             revision = Math.max(revision, event.revision());
             revisionOfLastEvent = event.revision();
+            missed = null;
         }
         note(result);
         notBeforeMillis = nowMillis + pause.toMillis();
@@ -126,7 +134,7 @@ final class WebhookDelivery {
         } else if (!wasFailing || (result.isGone() && !isOff())) {
             RaftConfigLog.LOG.webhookFails(webhook.id(), webhook.origin(), result.toString(),
                     result.isGone() ? "It gets no more events until a test event succeeds"
-                            : "Its events wait, and the leader tries again");
+                            : "The leader repeats each event but a test, and later ones wait");
         }
         lastResult = result;
     }

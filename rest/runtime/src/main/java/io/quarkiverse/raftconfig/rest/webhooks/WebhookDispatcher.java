@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.rest.http.Json;
@@ -134,7 +135,7 @@ public final class WebhookDispatcher {
     }
 
     private boolean isPaused(Webhook webhook) {
-        return !webhook.cluster().equals(writer.clusterId());
+        return webhook.isPausedIn(writer.clusterId());
     }
 
     private List<Webhook> ofLeader() {
@@ -148,7 +149,7 @@ public final class WebhookDispatcher {
     private void check() {
         List<Webhook> active = ofLeader().stream().filter(it -> !isPaused(it)).toList();
         deliveries.keySet().retainAll(active.stream().map(Webhook::id).collect(Collectors.toSet()));
-        active.forEach(it -> deliveries.computeIfAbsent(it.id(), id -> new WebhookDelivery(it)).update(it));
+        active.forEach(it -> deliveries.computeIfAbsent(it.id(), id -> new WebhookDelivery(it)));
         if (!deliveries.isEmpty()) {
             List<FailedStarts> failedStarts = failedStarts();
             deliveries.values().forEach(it -> sendNext(it, failedStarts));
@@ -161,6 +162,11 @@ public final class WebhookDispatcher {
 
     private void sendNext(WebhookDelivery delivery, List<FailedStarts> failedStarts) {
         ClientVisibleState state = state();
+        StoredWebhook stored = state.webhook(delivery.webhook().stored());
+        if (stored == null) {
+            return;
+        }
+        delivery.update(Webhook.of(stored));
         WebhookEvent event = delivery.takeNext(new WebhookEvents(delivery.webhook(), state, settings), state.revision(),
                 failedStarts, member.nowMillis(), now());
         if (event != null) {
@@ -172,7 +178,7 @@ public final class WebhookDispatcher {
     }
 
     private void goOn(WebhookDelivery delivery) {
-        // The webhook may have been removed, or another member may lead.
+        // Another member may lead by now.
         if (deliveries.containsValue(delivery)) {
             sendNext(delivery, failedStarts());
         }

@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.properties.ProposalOperations;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.Type;
 
-/** Makes the events of one webhook. That of an application gets only what concerns its own names. */
+/** Makes the events of one webhook. An application's webhook gets only events about that application. */
 final class WebhookEvents {
 
     private static final int NAMES_MAX = 100;

@@ -41,6 +41,8 @@ import io.smallrye.mutiny.Uni;
 public final class WebhookOperations {
 
     private static final int URL_LENGTH_MAX = 2_000;
+    /** The endpoint gets three quarters of it, as much as for any other event. */
+    private static final String TEST_TIMEOUT = "20s";
 
     private final Node node;
     private final ConfigClient client;
@@ -67,7 +69,7 @@ public final class WebhookOperations {
         Caller caller = Caller.of(call);
         String application = application(call);
         if (application == null) {
-            caller.requireAdmin("a webhook for the whole store. For one application, name it");
+            caller.requireAdmin("a webhook for the whole store, instead of one application");
         }
         ObjectNode body = call.json();
         RequestChecks checks = call.checks();
@@ -96,7 +98,7 @@ public final class WebhookOperations {
 
     /** No violation repeats the URL. */
     private @Nullable URI url(@Nullable String text, RequestChecks checks) {
-        URI url = text == null ? null : parse(text.strip());
+        URI url = text == null || !PropertyValueRules.isUnicode(text) ? null : parse(text.strip());
         if (url == null) {
             checks.addViolation("url", "must be a URL of up to " + URL_LENGTH_MAX
                     + " characters that begins with https:// or http://, and has no user name and no #");
@@ -111,8 +113,7 @@ public final class WebhookOperations {
         try {
             URI url = new URI(new URI(text).toASCIIString());
             boolean isPlain = url.getHost() != null && url.getRawUserInfo() == null && url.getRawFragment() == null;
-            return isPlain && text.length() <= URL_LENGTH_MAX && text.matches("(?i)https?://.*")
-                    && PropertyValueRules.isUnicode(text) ? url : null;
+            return isPlain && text.length() <= URL_LENGTH_MAX && text.matches("(?i)https?://.*") ? url : null;
         } catch (URISyntaxException e) {
             return null;
         }
@@ -151,7 +152,8 @@ public final class WebhookOperations {
 
     public Uni<ResponseBuilder> test(ApiCall call, String id) {
         Predicate<Webhook> isShown = selection(call);
-        RequestTimeout timeout = call.timeout();
+        RequestTimeout timeout = RequestTimeout.of(Objects.requireNonNullElse(call.get("timeout"), TEST_TIMEOUT), call.checks(),
+                node.limits());
         call.throwIfInvalid();
         return find(id, isShown, timeout).flatMap(webhook -> {
             if (isPaused(webhook)) {
@@ -237,7 +239,7 @@ public final class WebhookOperations {
     }
 
     private boolean isPaused(Webhook webhook) {
-        return !webhook.cluster().equals(client.clusterId());
+        return webhook.isPausedIn(client.clusterId());
     }
 
     private static String owner(@Nullable String application) {

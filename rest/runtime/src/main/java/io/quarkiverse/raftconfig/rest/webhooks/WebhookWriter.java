@@ -119,7 +119,7 @@ record WebhookWriter(ConfigClient client) {
 
     private CompletableFuture<List<Webhook>> resume(String by, Deadline deadline) {
         return nodeClient().reading(ReadOptions.LINEARIZABLE, deadline).thenComposeAsync(state -> {
-            List<Webhook> paused = Webhook.in(state.visible()).stream().filter(it -> !it.cluster().equals(clusterId()))
+            List<Webhook> paused = Webhook.in(state.visible()).stream().filter(it -> it.isPausedIn(clusterId()))
                     .toList();
             List<Change> changes = paused.stream().map(it -> it.withProgress(clusterId(), state.revision(), it.lastResult()))
                     .toList();

@@ -108,7 +108,8 @@ export class WebhooksPage extends Part {
     /** @param {Webhook} webhook */
     #test({ id }) {
         this.#run(async () => {
-            const { result } = await this.app.api.ask('POST', `webhooks/${id}/test`);
+            // The console gives up on a request after 15 seconds.
+            const { result } = await this.app.api.ask('POST', `webhooks/${id}/test`, { query: { timeout: '13s' } });
             this.app.say(result.ok ? t('webhookTested') : `${t('webhookTestFailed')} ${outcome(result)}`);
         });
     }
