@@ -26,6 +26,8 @@ class KubernetesHelmIT {
     private static final String VALUES = block("Install the store", 1).replace("registry.example.com", "docker.io/library");
     private static final String KEYS = "kubectl -n config get secret raft-config-peers raft-config-secrets-key raft-config-env "
             + "raft-config-backup -o jsonpath={.items[*].data}";
+    /** The service checks each write. Two cores can't do that more often while they start a member. */
+    private static final Duration WRITE_INTERVAL = Duration.ofMillis(200);
     private static final String BANK = "quarkus.rest-client.bank.url";
 
     private static StoreOnKubernetes store;
@@ -34,6 +36,11 @@ class KubernetesHelmIT {
     static void start() throws IOException {
         store = new StoreOnKubernetes();
         store.prepare();
+        // A pod that requests no processor time gets none while the members keep the machine busy.
+        store.write("requests.yaml", """
+                {apiVersion: v1, kind: LimitRange, metadata: {name: cpu, namespace: shop},
+                 spec: {limits: [{type: Container, defaultRequest: {cpu: 100m}}]}}""");
+        store.shell("kubectl apply -f requests.yaml");
     }
 
     @AfterAll
@@ -73,7 +80,8 @@ class KubernetesHelmIT {
         String login = "admin:"
                 + store.shell("kubectl -n config get secret raft-config-env -o jsonpath={.data.ADMIN_PASSWORD} | base64 -d");
         try (ServiceReads reads = store.reads("shop", "orders");
-                ServiceWrites writes = new ServiceWrites(store.kubernetes(), store.address("config", "raft-config"), login)) {
+                ServiceWrites writes = new ServiceWrites(store.kubernetes(), store.address("config", "raft-config"), login,
+                        WRITE_INTERVAL)) {
             // when it gets another image and another setting, then no request to it or to the service fails
             store.write("values.yaml", VALUES.replace("tag: \"1\"", "tag: \"2\"").replace("production", "upgraded"));
             writes.during("upgrade", () -> store.shell(block("Change a setting, or upgrade", 1)));

@@ -23,7 +23,8 @@ import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
 /**
- * Twenty writes a second through a Service, each over a new connection. They don't wait for each other, and none is repeated.
+ * By default twenty writes a second through a Service, each over a new connection. They don't wait for each other, and none is
+ * repeated.
  */
 final class ServiceWrites implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(50);
@@ -43,12 +44,13 @@ final class ServiceWrites implements AutoCloseable {
 
     /** @param address of the Service */
     ServiceWrites(Kubernetes kubernetes, String address) {
-        this(kubernetes, address, "");
+        this(kubernetes, address, "", INTERVAL);
     }
 
     /** @param login a user, a colon and the password; empty for none */
-    ServiceWrites(Kubernetes kubernetes, String address, String login) {
-        client = kubernetes.startJava(Client.class, address, String.valueOf(NUMBERS * CLIENTS.incrementAndGet()), login);
+    ServiceWrites(Kubernetes kubernetes, String address, String login, Duration interval) {
+        client = kubernetes.startJava(Client.class, address, String.valueOf(NUMBERS * CLIENTS.incrementAndGet()), login,
+                interval.toString());
         Thread reader = new Thread(this::read, "acknowledgements");
         reader.setDaemon(true);
         reader.start();
@@ -131,7 +133,7 @@ final class ServiceWrites implements AutoCloseable {
         private Client() {
         }
 
-        /** @param arguments the address of the Service, the first number, and the login */
+        /** @param arguments the address of the Service, the first number, the login, and the time between two writes */
         public static void main(String[] arguments) {
             ExecutorService threads = Executors.newCachedThreadPool();
             int first = Integer.parseInt(arguments[1]);
@@ -139,7 +141,7 @@ final class ServiceWrites implements AutoCloseable {
             for (int i = 0; !threads.isShutdown(); i++) {
                 int number = first + i;
                 threads.execute(() -> System.out.println(number + " " + write(arguments[0], arguments[2], number)));
-                LockSupport.parkNanos(begunAt + (i + 1) * INTERVAL.toNanos() - System.nanoTime());
+                LockSupport.parkNanos(begunAt + (i + 1) * Duration.parse(arguments[3]).toNanos() - System.nanoTime());
             }
         }
 
