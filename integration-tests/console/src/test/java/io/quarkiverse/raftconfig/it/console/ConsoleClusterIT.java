@@ -106,7 +106,12 @@ class ConsoleClusterIT {
             own.resume();
         }
 
-        // and saves the change when the node answers again
+        // and saves the change when the node answers again. It asks first if the node does not know yet what runs elsewhere
+        Locator unchecked = alice.dialogButton("Save unchecked");
+        assertThat(unchecked.or(alice.page().getByText("Saved as revision")).first()).isVisible();
+        if (unchecked.isVisible()) {
+            unchecked.click();
+        }
         alice.sees("Saved as revision");
         alice.doesNotSee("The application does not answer.");
         assertThat(alice.page().locator(".past > li")).hasCount(2);
