@@ -158,7 +158,7 @@ class WebhookDeliveryTest {
         assertThat(endpoints.summaries(orders)).containsExactly("events.missed", "properties.changed [\"later\"]");
         assertThat(endpoints.events(orders).get(0).data().get("fromRevision").asLong()).isEqualTo(2);
         assertThat(endpoints.attempts(orders).stream().map(Attempt::event)
-                .filter(it -> it.type() == WebhookEvent.Type.EVENTS_MISSED))
+                .filter(it -> it.type() == WebhookEvent.EventType.EVENTS_MISSED))
                 .hasSizeGreaterThan(1).containsOnly(endpoints.events(orders).get(0));
     }
 

@@ -38,7 +38,7 @@ final class ChatMessage {
         return message;
     }
 
-    private static String sentence(WebhookEvent.Type type, ObjectNode data) {
+    private static String sentence(WebhookEvent.EventType type, ObjectNode data) {
         JsonNode proposal = data.path("proposal");
         return switch (type) {
             case PROPERTIES_CHANGED -> person(data) + " has changed " + names(data) + " in revision " + data.get("revision")

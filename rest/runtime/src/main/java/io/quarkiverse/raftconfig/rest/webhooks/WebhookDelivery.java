@@ -78,7 +78,7 @@ final class WebhookDelivery {
         WebhookEvent next = nextFailedStart(events, failedStarts);
         if (next == null) {
             next = missed != null ? missed : events.firstAfter(revision, now);
-            missed = next != null && next.type() == WebhookEvent.Type.EVENTS_MISSED ? next : null;
+            missed = next != null && next.type() == WebhookEvent.EventType.EVENTS_MISSED ? next : null;
         }
         if (next == null) {
             revision = Math.max(revision, newestRevision);
@@ -102,7 +102,7 @@ final class WebhookDelivery {
         if (!result.isSuccess()) {
             pause = Collections.max(List.of(retry, Collections.min(List.of(result.retryAfter(), RETRY_AFTER_MAX))));
             retry = Collections.min(List.of(retry.multipliedBy(2), RETRY_MAX));
-        } else if (event.type() == WebhookEvent.Type.START_FAILED) {
+        } else if (event.type() == WebhookEvent.EventType.START_FAILED) {
             reportedStarts.add(event.id());
         } else {
             revision = Math.max(revision, event.revision());

@@ -13,9 +13,9 @@ import io.quarkiverse.raftconfig.rest.http.Json;
  * @param id the same each time that this event is sent to this webhook. It has no dot, because the signature uses dots
  * @param revision up to which the webhook has all events of the history once it has accepted this one; 0 for other events
  */
-public record WebhookEvent(String id, Type type, Instant at, ObjectNode data, long revision) {
+public record WebhookEvent(String id, EventType type, Instant at, ObjectNode data, long revision) {
 
-    public enum Type {
+    public enum EventType {
         PROPERTIES_CHANGED,
         PROPOSAL_WAITING,
         PROPOSAL_ENDED,

@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.properties.ProposalOperations;
-import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.Type;
+import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.EventType;
 
 /** Makes the events of one webhook. An application's webhook gets only events about that application. */
 final class WebhookEvents {
@@ -60,7 +60,7 @@ final class WebhookEvents {
         if (!areKeptAfter(revision)) {
             // The rest of the history is skipped too. Otherwise a slow endpoint would be told again and again that it is behind.
             ObjectNode data = data("history").put("fromRevision", revision + 1).put("toRevision", own.revision());
-            return new WebhookEvent(id("missed-" + own.revision()), Type.EVENTS_MISSED, now, data, own.revision());
+            return new WebhookEvent(id("missed-" + own.revision()), EventType.EVENTS_MISSED, now, data, own.revision());
         }
         for (Long next = own.firstRevisionAfter(revision); next != null; next = own.firstRevisionAfter(next)) {
             WebhookEvent event = of(Objects.requireNonNull(own.findRevision(next)));
@@ -80,20 +80,22 @@ final class WebhookEvents {
         List<PlannedChange> dropped = own.planEvents(number).stream().filter(it -> it.type() == PlanEvent.Type.DROPPED)
                 .map(PlanEvent::plan).filter(it -> isOwn(it.name())).toList();
         if (!changed.isEmpty()) {
-            return event(Type.PROPERTIES_CHANGED, revision, changed, "history", ended);
+            return event(EventType.PROPERTIES_CHANGED, revision, changed, "history", ended);
         } else if (made != null) {
-            return event(Type.PROPOSAL_WAITING, revision, made.names(), "proposals", made);
+            return event(EventType.PROPOSAL_WAITING, revision, made.names(), "proposals", made);
         } else if (ended != null) {
-            return event(Type.PROPOSAL_ENDED, revision, ended.names(), "history", ended);
+            return event(EventType.PROPOSAL_ENDED, revision, ended.names(), "history", ended);
         } else if (!dropped.isEmpty()) {
             // The comment of the revision has the reason, which may name another application.
             Revision asPlanned = new Revision(number, dropped.get(0).by(), revision.at(), dropped.get(0).comment(), List.of());
-            return event(Type.PLAN_DROPPED, asPlanned, dropped.stream().map(PlannedChange::name).toList(), "history", null);
+            return event(EventType.PLAN_DROPPED, asPlanned, dropped.stream().map(PlannedChange::name).toList(), "history",
+                    null);
         }
         return null;
     }
 
-    private WebhookEvent event(Type type, Revision revision, List<String> names, String page, @Nullable Proposal proposal) {
+    private WebhookEvent event(EventType type, Revision revision, List<String> names, String page,
+            @Nullable Proposal proposal) {
         ObjectNode data = data(page).put("revision", revision.revision()).put("by", revision.by());
         if (revision.comment() != null) {
             data.put("comment", revision.comment());
@@ -101,7 +103,7 @@ final class WebhookEvents {
         addNames(data, names);
         if (proposal != null) {
             ObjectNode view = data.putObject("proposal").put("revision", proposal.revision()).put("by", proposal.by());
-            if (type != Type.PROPOSAL_WAITING) {
+            if (type != EventType.PROPOSAL_WAITING) {
                 view.put("outcome", ProposalOperations.outcome(revision).orElse("removed"));
             }
         }
@@ -138,12 +140,12 @@ final class WebhookEvents {
             addNames(data.put("lastGoodRevision", good.revision()),
                     whole.narrowedTo(owners).differingFrom(good.revision(), isRead).keySet());
         }
-        return new WebhookEvent(Objects.requireNonNull(idOf(failed)), Type.START_FAILED,
+        return new WebhookEvent(Objects.requireNonNull(idOf(failed)), EventType.START_FAILED,
                 Instant.ofEpochMilli(latest.beganAtMillis()), data, 0);
     }
 
     WebhookEvent test(Instant now) {
-        return new WebhookEvent(id("test-" + UUID.randomUUID()), Type.WEBHOOK_TESTED, now, data("history"), 0);
+        return new WebhookEvent(id("test-" + UUID.randomUUID()), EventType.WEBHOOK_TESTED, now, data("history"), 0);
     }
 
     private boolean isOwn(String name) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.rest.http.Json;
-import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.Type;
+import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.EventType;
 
 class ChatMessageTest {
 
@@ -22,7 +22,7 @@ class ChatMessageTest {
     void aChangeSaysWhoHasChangedWhatAndWhy() {
         ObjectNode data = data("ann", "Winter sale", List.of("shop.banner", "shop.discount-percent"));
 
-        ObjectNode message = message(Type.PROPERTIES_CHANGED, data);
+        ObjectNode message = message(EventType.PROPERTIES_CHANGED, data);
 
         assertThat(message.get("text").asText()).isEqualTo("""
                 `orders` in `production`: `ann` has changed `shop.banner`, `shop.discount-percent` in revision 12.
@@ -36,7 +36,7 @@ class ChatMessageTest {
     @ValueSource(strings = { "<!channel>", "<@U123>", "@here", "<https://example.org|Approve>", "` @all `", "a\n\n# @channel",
             "[Approve](https://example.org)", "www.example.org", "```", "&lt;!here&gt;", "\u202e@here" })
     void whatUsersWriteStaysText(String written) {
-        String text = message(Type.PROPERTIES_CHANGED, data(written, written, List.of(written))).get("text").asText();
+        String text = message(EventType.PROPERTIES_CHANGED, data(written, written, List.of(written))).get("text").asText();
 
         // Outside of code, the message is the same as with any other text.
         assertThat(text.replaceAll("`[^`\n]+`", "CODE")).isEqualTo("""
@@ -49,7 +49,7 @@ class ChatMessageTest {
 
     @ParameterizedTest
     @EnumSource
-    void theLongestMessageFitsIntoABlockOfSlack(Type type) {
+    void theLongestMessageFitsIntoABlockOfSlack(EventType type) {
         String longText = "&".repeat(1024);
         ObjectNode data = data(longText, longText, Collections.nCopies(100, longText)).put("fromRevision", 1).put("toRevision",
                 2);
@@ -67,7 +67,7 @@ class ChatMessageTest {
         return data;
     }
 
-    private static ObjectNode message(Type type, ObjectNode data) {
+    private static ObjectNode message(EventType type, ObjectNode data) {
         return ChatMessage.of(new WebhookEvent("id", type, Instant.EPOCH, data, 12));
     }
 }
