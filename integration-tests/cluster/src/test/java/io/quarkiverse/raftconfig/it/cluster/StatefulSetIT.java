@@ -36,6 +36,7 @@ class StatefulSetIT {
 
                 // when it is scaled up, then the others learn
                 List<Replica> others = pods.scale(3, MOST);
+                others.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
                 awaitMembers(three, 3, MOST - 3);
 
                 // when it is scaled to three, then they are removed after a while
@@ -44,6 +45,7 @@ class StatefulSetIT {
 
                 // when it is scaled to five, then two come back on their volumes
                 List<Replica> more = pods.scale(3, 5);
+                more.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
                 awaitMembers(three, 3, 2);
 
                 // when a pod never comes back, and an update stops another voter
