@@ -184,7 +184,7 @@ export class WebhooksPage extends Part {
             <p class="muted">${t(`webhookFormat.${format}`)}${owner}</p>
             <p class=${state !== 'active' ? 'conflict' : lastResult ? 'good' : 'muted'}>
                 ${t(state === 'active' && !lastResult ? 'webhookUnused' : `webhook.${state}`)}
-                ${lastResult ? html`${outcome(lastResult)} ${time(lastResult.at)}` : nothing}
+                ${lastResult ? html`${outcome(lastResult)} (${time(lastResult.at)})` : nothing}
             </p>
             <p class="actions">
                 <button class="small" ?disabled=${this.#isDisabled || state === 'paused'} @click=${() => this.#test(webhook)}>
