@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassTemplate;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +29,9 @@ class ApiIT {
     private static final String FOLLOWER = "a follower";
     private static final String LEADER = "the leader";
 
+    @AutoClose
+    private static final WebhookReceiver RECEIVER = new WebhookReceiver(exchange -> WebhookReceiver.respond(exchange, 204));
+
     /** A client of one replica. */
     private record Client(ApiDocument document, String asked, Replica replica) {
         RequestSpecification ask() {
@@ -46,6 +50,7 @@ class ApiIT {
         // With a name, they expect other applications.
         cluster.replicas().forEach(it -> it.set("quarkus.raft-config.application", "shop"));
         cluster.replicas().forEach(Followers::serve);
+        cluster.replicas().forEach(it -> it.set("quarkus.raft-config.webhooks.hosts", RECEIVER.origin()));
     }
 
     @Test
@@ -67,6 +72,7 @@ class ApiIT {
             changePlans(client);
             lookAtNodes(client, third);
             lookAtApplications(client);
+            manageWebhooks(client);
             changeMembers(client, third);
         }
         is(200, follower.send(Map.of("to", follows.id())).post("/leader/transfer"));
@@ -102,6 +108,17 @@ class ApiIT {
         problem(409, "conflict", client.ask().delete("/applications/shop"));
         is(201, client.send(Map.of("value", "1")).queryParam("secret", true).put("/properties/pin"));
         is(200, client.ask().delete("/properties/pin"));
+    }
+
+    private static void manageWebhooks(Client client) {
+        String id = is(201, client.send(Map.of("url", RECEIVER.origin(), "comment", "why")).post("/webhooks")).path("id");
+        assertThat(is(200, client.send(Map.of()).post("/webhooks/" + id + "/test")).jsonPath().getInt("result.status"))
+                .isEqualTo(204);
+        assertThat(is(200, client.ask().get("/webhooks")).jsonPath().getList("webhooks.id")).containsExactly(id);
+        is(200, client.send(Map.of()).post("/webhooks/resume"));
+        is(200, client.ask().delete("/webhooks/" + id));
+        problem(404, "not-found", client.ask().delete("/webhooks/" + id));
+        problem(400, "invalid-request", client.send(Map.of("url", "http://127.0.0.1:1/")).post("/webhooks"));
     }
 
     private static void backUpAndRestore(Client client) {
