@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent;
 
-/** What a webhook is told, and what it is never told. */
+/** What the events of a webhook contain, and what they never contain. */
 class WebhookEventsTest {
 
     @Test
@@ -90,6 +90,24 @@ class WebhookEventsTest {
                         "proposal.ended ben rejected", "proposal.waiting ann", "proposal.ended ann withdrawn");
         assertThat(endpoints.events(orders).get(0).data().get("url").asText()).endsWith("#/applications/orders/proposals");
         assertThat(endpoints.events(orders).toString()).doesNotContain("canary");
+    }
+
+    @Test
+    void aWriteThatIsTriedFirstAndThenRepeatedCausesOneEvent() {
+        // given
+        Installation installation = new Installation(Safeguard.TRIED);
+        Endpoints endpoints = new Endpoints(installation);
+        String all = endpoints.add(null, "standard");
+        Exchange write = put("shop.limit", 5).query("trial", "10s").query("timeout", "60s").header("Idempotency-Key", "key");
+
+        // when
+        installation.json(installation.member(), write);
+        installation.time().passMillis(2_000);
+        installation.json(installation.member(), write);
+        installation.time().passMillis(2_000);
+
+        // then
+        assertThat(endpoints.summaries(all)).containsExactly("properties.changed [\"shop.limit\"]");
     }
 
     @Test

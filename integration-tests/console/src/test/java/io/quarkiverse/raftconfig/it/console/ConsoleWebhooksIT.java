@@ -26,7 +26,7 @@ class ConsoleWebhooksIT {
 
     @Test
     void anOwnerAddsTestsAndRemovesAWebhook() throws IOException {
-        // when she enters a host that is not listed, then she is told the way out
+        // when she enters a host that is not listed, then the error names the setting
         Visitor tina = STORE.visitor("tina").open("#/applications/orders/setup");
         tina.go("Webhooks");
         tina.page().getByLabel("URL of the endpoint").fill("http://127.0.0.1:1/hook");

@@ -58,7 +58,7 @@ final class WebhookEvents {
     @Nullable
     WebhookEvent firstAfter(long revision, Instant now) {
         if (!areKeptAfter(revision)) {
-            // The rest of the history is skipped too. Otherwise a slow endpoint would be told again and again that it is behind.
+            // The rest of the history is skipped too. Otherwise a slow endpoint would get this event again and again.
             ObjectNode data = data("history").put("fromRevision", revision + 1).put("toRevision", own.revision());
             return new WebhookEvent(id("missed-" + own.revision()), EventType.EVENTS_MISSED, now, data, own.revision());
         }

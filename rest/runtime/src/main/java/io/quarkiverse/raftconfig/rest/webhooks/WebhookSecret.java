@@ -10,7 +10,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The URL of a webhook, and the key with which its events are signed. Whoever knows the URL of a chat can post to it, so both
+ * The URL of a webhook, and the key with which its events are signed. Anyone with the URL of a chat can post to it, so both
  * are secret.
  *
  * @param signingKey as the libraries of Standard Webhooks take it
