@@ -101,6 +101,8 @@ public final class FeedProtocol {
         followersMax = newFollowersMax;
         others = List.copyOf(newOthers);
         List<FollowerFeed> served = served();
+        // Those that serve stay, so that the tree does not get deeper.
+        served.sort(Comparator.comparing(feed -> feed.follower.address() == null));
         for (FollowerFeed feed : served.subList(Math.min(served.size(), followersMax), served.size())) {
             refer(now, feed, referral(feed));
         }

@@ -44,6 +44,11 @@ public final class FollowerProtocol {
     static final int PATH_MAX = 32;
     /** After so many referrals, a follower pauses. */
     private static final int REFERRALS_MAX = 8;
+    /**
+     * The delay does not grow for so many pauses after referrals. A follower chooses a member by chance, and each second choice
+     * may be a full one, such as the leader. Among a thousand followers, some would otherwise wait for half a minute.
+     */
+    private static final int SHORT_PAUSES_MAX = 10;
 
     private final FollowSettings settings;
     private final FeedProtocol feedProtocol;
@@ -60,6 +65,7 @@ public final class FollowerProtocol {
     /** Other sources beside the present one, for when it is lost. */
     private List<String> spare = List.of();
     private int referrals;
+    private int pausesAfterReferrals;
     private int failures;
     /** When to look for a source, or for another one. */
     private long dialAtMillis;
@@ -80,6 +86,9 @@ public final class FollowerProtocol {
     private OutdatedInstances reportedOutdated = OutdatedInstances.NONE;
     private FeedFrame.Census counted = FeedFrame.Census.EMPTY;
     private long countedAtMillis;
+    /** The own revision in {@link #counted}, and its cluster; null if the source has no census. */
+    private long countedRevision;
+    private @Nullable ClusterId countedCluster;
     private @Nullable InstanceStart ownStart;
     /** The cluster whose revision {@link #ownStart} has. */
     private @Nullable ClusterId clusterAtStart;
@@ -241,6 +250,8 @@ public final class FollowerProtocol {
             if (!referredTo.isEmpty() && ++referrals % REFERRALS_MAX != 0) {
                 failures--;
                 dialAtMillis = now;
+            } else if (++pausesAfterReferrals <= SHORT_PAUSES_MAX) {
+                failures--;
             }
         } else if (frame instanceof FeedFrame.Rejected) {
             reject(now, upstream, Reason.REJECTED);
@@ -277,6 +288,7 @@ public final class FollowerProtocol {
         candidate = null;
         failures = 0;
         referrals = 0;
+        pausesAfterReferrals = 0;
         spare = referredTo;
         referredTo = new ArrayList<>();
         dialAtMillis = now + random.nextLong(settings.moveMillisMin(), settings.moveMillisMax() + 1);
@@ -284,6 +296,7 @@ public final class FollowerProtocol {
         announced = null;
         reportedOutdated = OutdatedInstances.NONE;
         counted = FeedFrame.Census.EMPTY;
+        countedCluster = null;
         isStartReported = false;
         reportedStarts = 0;
         onAlive(now, upstream, alive);
@@ -463,8 +476,18 @@ public final class FollowerProtocol {
                 reportedOutdated = outdated;
                 sendUp(upstream, List.of(new FeedFrame.Pending(outdated)));
             }
-            count(now, upstream, revision);
+            count(now, upstream, isCountedRevisionAsGood(upstream) ? countedRevision : revision);
         }
+    }
+
+    /**
+     * Whether this is a holder for which the revisions since its last census had nothing. Its source knows that too
+     * ({@link FollowerFeed#effectiveRevision}). So a write makes only its readers send a census.
+     */
+    private boolean isCountedRevisionAsGood(FeedSource upstream) {
+        FeedStatus status = feedStatus();
+        return status != null && countedRevision > 0 && status.cluster().equals(upstream.cluster)
+                && status.cluster().equals(countedCluster) && status.state().isUnchangedSince(countedRevision);
     }
 
     private void count(long now, FeedSource to, long revision) {
@@ -472,6 +495,8 @@ public final class FollowerProtocol {
                 : now - countedAtMillis >= FeedTiming.ALIVE_MILLIS;
         if (isDue) {
             countedAtMillis = now;
+            countedRevision = revision;
+            countedCluster = to.cluster;
             // The source knows the credentials of a node that does not serve.
             BuildInstances single = ownCondition.single(revision);
             FeedFrame.Census census = FeedFrame.Census.sum(Stream.of(

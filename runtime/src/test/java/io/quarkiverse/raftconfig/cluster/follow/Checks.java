@@ -34,7 +34,7 @@ final class Checks {
             throw failure("a follower shows a revision that never was", follower);
         }
         if (follower.scope != null) {
-            tree.company().requireScopeOf(truth, state, follower);
+            tree.holders().requireScopeOf(truth, state, follower);
         } else {
             require(truth.properties().equals(state.properties())
                     && truth.propertiesHash() == state.propertiesHash() && truth.sizeBytes() == state.sizeBytes()
@@ -154,7 +154,8 @@ final class Checks {
         }
     }
 
-    private long lost() {
+    /** How many followers are behind, in a ring, or without a source. */
+    long lost() {
         Truth.Cluster living = tree.truth.living();
         return tree.followers.stream().filter(follower -> {
             FeedStatus now = follower.feedStatus();

@@ -42,7 +42,7 @@ import io.quarkiverse.raftconfig.raft.Bytes;
  * its name in it: names, values, authors, comments and idempotency keys. That name is the mark which the other one must never
  * get.
  */
-final class Company {
+final class Company implements Holders {
 
     static final List<TokenScope> SCOPES = List.of(new TokenScope("orders", List.of("prod"), "0", true),
             new TokenScope("billing", List.of("prod", "staging"), "0", true));
@@ -76,23 +76,41 @@ final class Company {
         return String.valueOf(SCOPES.indexOf(scope)).repeat(64);
     }
 
+    @Override
+    public String tokenKeyOf(TokenScope scope) {
+        return keyOf(scope);
+    }
+
+    /** Each second follower has a token. */
+    @Override
+    public @Nullable TokenScope scopeOf(int follower) {
+        return follower % 2 == 0 ? SCOPES.get(follower / 2 % SCOPES.size()) : null;
+    }
+
+    @Override
+    public ApplicationBuild buildOf(int follower, TokenScope scope) {
+        return buildOf(scope);
+    }
+
     static ApplicationBuild buildOf(TokenScope scope) {
         return new ApplicationBuild(scope.application(), "1", List.of(scope.application(), "prod"));
     }
 
     /** Of those that serve, {@code f0} has an earlier version, and {@code f1} lacks the second key. */
-    @Nullable
-    TokenAuthority authorityOf(String address) {
+    @Override
+    public @Nullable TokenAuthority authorityOf(String address) {
         return address.equals("f0") || address.isEmpty() ? null
                 : new TestTokens(address.equals("f1") ? encryption(KEYS.subList(0, 1)) : ofStore);
     }
 
-    void grantAll() {
+    @Override
+    public void grantAll() {
         SCOPES.forEach(scope -> write("admin", null, List.of(StoredToken.granting(keyOf(scope), scope))));
     }
 
     /** One write or trial of any kind. */
-    void change() {
+    @Override
+    public void change() {
         String prefix = any(PREFIXES);
         String owner = prefix.replaceAll("\\W", "");
         switch (random.nextInt(20)) {
@@ -209,18 +227,13 @@ final class Company {
         return tree.truth.living().newest();
     }
 
-    void tried(Follower follower, FeedFrame.Try request) {
-        if (follower.scope != null && request.changes() != null) {
-            tree.count("trials of holders");
-        }
-    }
-
     private static List<String> marksFor(TokenScope scope) {
         return Stream.concat(INTERNAL_MARKS.stream(),
                 scope.application().equals("orders") ? Stream.of("billing", "staging") : Stream.of("orders")).toList();
     }
 
-    void requireNoMark(Follower holder, byte[] bytes, String what) {
+    @Override
+    public void requireNoMark(Follower holder, byte[] bytes, String what) {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
         for (String mark : marksFor(Objects.requireNonNull(holder.scope))) {
             tree.checks.require(!text.contains(mark), what + " has a mark (" + mark + ")", holder);
@@ -230,7 +243,8 @@ final class Company {
     /**
      * What a holder shows, against the state of the store at the same revision. This does not use {@link TokenScope#covers}.
      */
-    void requireScopeOf(PublishedState truth, PublishedState shown, Follower holder) {
+    @Override
+    public void requireScopeOf(PublishedState truth, PublishedState shown, Follower holder) {
         TokenScope scope = Objects.requireNonNull(holder.scope);
         Predicate<String> isCovered = name -> marksFor(scope).stream().noneMatch(name::contains);
         SecretEncryption ofHolder = Objects.requireNonNull(ofHolders.get(scope));

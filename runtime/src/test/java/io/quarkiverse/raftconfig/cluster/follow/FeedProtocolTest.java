@@ -70,6 +70,23 @@ class FeedProtocolTest {
     }
 
     @Test
+    void whoServesStaysWhenTheLimitFalls() {
+        // given a node with two followers, of which the later one serves
+        publish();
+        follow(1, null);
+        follow(2, "two:1");
+        frames(1);
+        frames(2);
+
+        // when it may only serve one
+        feedProtocol.limit(now, 1, List.of());
+
+        // then the other one is referred to that one
+        assertThat(frames(1)).containsExactly(new FeedFrame.Refer(List.of("two:1")));
+        assertThat(frames(2)).isEmpty();
+    }
+
+    @Test
     void whoServesTakesThePlaceOfWhoDoesNot() {
         // given a node with two followers that don't serve
         publish();

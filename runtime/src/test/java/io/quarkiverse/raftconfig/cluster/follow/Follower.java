@@ -40,7 +40,7 @@ final class Follower extends Node {
     }
 
     FollowerIdentity identity() {
-        return scope == null ? FollowerIdentity.PEER : FollowerIdentity.ofToken(Company.keyOf(scope));
+        return scope == null ? FollowerIdentity.PEER : FollowerIdentity.ofToken(tree.holders().tokenKeyOf(scope));
     }
 
     void start() {
@@ -161,7 +161,9 @@ final class Follower extends Node {
             }
             return;
         } else if (frame instanceof FeedFrame.Try request) {
-            tree.company().tried(this, request);
+            if (scope != null && request.changes() != null) {
+                tree.count("trials of holders");
+            }
             return;
         } else if (frame instanceof FeedFrame.Alive alive) {
             boolean isBehind = ownStatus != null && ownStatus.cluster().equals(alive.cluster())

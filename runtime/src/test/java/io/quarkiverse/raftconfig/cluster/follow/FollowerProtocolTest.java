@@ -218,6 +218,29 @@ class FollowerProtocolTest {
     }
 
     @Test
+    void dialsAgainSoonAfterAFullMemberButNotForEver() {
+        // given a follower that has lost its source
+        follow(OURS);
+        step(new FollowInput.Closed(lastDialled));
+
+        // when it meets a member that is full, and knows nobody with room, then it soon tries again
+        for (int i = 0; i < 10; i++) {
+            long before = lastDialled;
+            now += FeedTiming.REDIAL_MILLIS;
+            step(NOTHING);
+            assertThat(lastDialled).isGreaterThan(before);
+            step(received(lastDialled, new FeedFrame.Refer(List.of())));
+        }
+
+        // when all stay full for a minute, then it has dialled less than once in two seconds
+        long before = lastDialled;
+        for (long end = now + 60_000; now < end; now += FeedTiming.REDIAL_MILLIS) {
+            step(NOTHING).dial().forEach(dial -> step(received(dial.link(), new FeedFrame.Refer(List.of()))));
+        }
+        assertThat(lastDialled - before).isBetween(6L, 29L);
+    }
+
+    @Test
     void asksTheNextSourceWhatTheLastOneHasNotAnswered() {
         // given a write on its way
         follow(OURS);

@@ -51,7 +51,7 @@ class FollowersTest {
         // when people write, plan, propose, approve, roll back, try values, change keys and withdraw tokens
         SortedMap<String, Long> counts = new TreeMap<>();
         for (long seed = first; seed < first + count; seed++) {
-            run(new Tree(seed, FEW, true)).forEach((what, times) -> counts.merge(what, times, Long::sum));
+            run(new Tree(seed, FEW, Company::new)).forEach((what, times) -> counts.merge(what, times, Long::sum));
         }
 
         // then no holder has got a marked byte or a wrong state, and together the runs have seen everything

@@ -44,10 +44,11 @@ final class Link {
     void sendDown(FeedFrame frame) {
         for (byte[] packet : FrameFragmenter.of(frame)) {
             if (below.scope != null) {
-                above.tree.company().requireNoMark(below, packet, "a frame to a holder");
+                above.tree.holders().requireNoMark(below, packet, "a frame to a holder");
             }
             inBuffer += packet.length;
             above.bytesSent += packet.length;
+            above.tree.traffic.count(frame, packet.length);
             sentUntilMicros = Math.max(sentUntilMicros, time.nowMicros()) + packet.length * 1_000L / bytesPerMilli;
             long sentMicros = sentUntilMicros - time.nowMicros();
             if (sentMicros > 1_000) {
@@ -74,6 +75,7 @@ final class Link {
 
     void sendUp(FeedFrame frame) {
         for (byte[] packet : FrameFragmenter.of(frame)) {
+            above.tree.traffic.count(frame, packet.length);
             time.schedule(latencyMicros, () -> {
                 FeedFrame received = isUsable() ? up.received(packet) : null;
                 if (received != null) {

@@ -70,10 +70,12 @@ final class Member extends Node {
         }
     }
 
-    /** The leader serves nobody while others can. */
+    /** The leader serves only a few while others can. */
     void limit() {
         List<String> others = tree.members.stream().filter(it -> it != this && it.hearsLeader()).map(it -> it.address).toList();
-        feedProtocol.limit(tree.now(), isLeader() && !others.isEmpty() ? 0 : tree.options.followersOfMember(), others);
+        int limit = isLeader() && !others.isEmpty() ? tree.options.followersOfLeader() : tree.options.followersOfMember();
+        // A real member does not know where the others serve, so it never serves nobody.
+        feedProtocol.limit(tree.now(), limit, tree.options.followersOfLeader() == 0 ? others : List.of());
     }
 
     void restart() {

@@ -7,6 +7,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
@@ -30,12 +31,14 @@ final class Tree {
     final RandomGenerator generator;
     final Truth truth;
     final Checks checks = new Checks(this);
+    /** Since a test has last replaced it. */
+    Traffic traffic = new Traffic();
     final List<Member> members = new ArrayList<>();
     final List<Follower> followers = new ArrayList<>();
     final SortedMap<String, Long> counts = new TreeMap<>();
     Member leader;
     /** Null unless some followers have tokens for one application. */
-    private final @Nullable Company company;
+    private final @Nullable Holders holders;
     private boolean isFaulty;
     /** Whether the members that a recovery has left behind go on as if nothing had happened. */
     boolean isFormerClusterAlive;
@@ -45,37 +48,42 @@ final class Tree {
      * @param followersMax how many a follower serves
      * @param moveMillis the mean time after which a follower moves to another source
      */
-    record Options(int followers, int serving, int followersMax, int followersOfMember, long moveMillis) {
+    record Options(int followers, int serving, int followersMax, int followersOfMember, int followersOfLeader,
+            long moveMillis) {
+
+        /** The leader serves nobody. */
+        Options(int followers, int serving, int followersMax, int followersOfMember, long moveMillis) {
+            this(followers, serving, followersMax, followersOfMember, 0, moveMillis);
+        }
     }
 
     Tree(long seed, Options options) {
-        this(seed, options, false);
+        this(seed, options, tree -> null);
     }
 
-    /** @param hasHolders whether each second follower that does not serve has a token for one application */
-    Tree(long seed, Options options, boolean hasHolders) {
+    /** @param holdersOf returns null if no follower has a token for one application */
+    Tree(long seed, Options options, Function<Tree, @Nullable Holders> holdersOf) {
         this.seed = seed;
         this.options = options;
         this.random = new Random(seed);
         this.generator = new SplittableRandom(seed);
         this.truth = new Truth(random);
-        this.company = hasHolders ? new Company(this) : null;
+        this.holders = holdersOf.apply(this);
         for (String name : List.of("a", "b", "c")) {
             members.add(new Member(this, name));
         }
         leader = members.get(0);
         List<String> addresses = new ArrayList<>(List.of("members", "members"));
-        if (options.followers < 1_000) {
+        if (options.followers < 1_000 && options.serving > 0) {
             // Followers that know each other, which is what rings are made of.
             addresses.add("followers");
         }
         for (int i = 0; i < options.followers; i++) {
             String address = i < options.serving ? "f" + i : null;
-            TokenScope scope = hasHolders && address == null && i % 2 == 0 ? Company.SCOPES.get(i / 2 % Company.SCOPES.size())
-                    : null;
+            TokenScope scope = holders != null && address == null ? holders.scopeOf(i) : null;
             followers.add(new Follower(this, new FollowSettings(addresses, address, 10_000, options.moveMillis / 2,
                     options.moveMillis * 3 / 2), address == null ? 0 : options.followersMax,
-                    scope == null ? BUILDS.get(i % BUILDS.size()) : Company.buildOf(scope), scope));
+                    scope == null ? BUILDS.get(i % BUILDS.size()) : holders().buildOf(i, scope), scope));
         }
         members.forEach(Member::limit);
         every(1_000, () -> members.forEach(Member::publish));
@@ -86,8 +94,8 @@ final class Tree {
         });
     }
 
-    Company company() {
-        return Objects.requireNonNull(company);
+    Holders holders() {
+        return Objects.requireNonNull(holders);
     }
 
     boolean isFaulty() {
@@ -95,7 +103,7 @@ final class Tree {
     }
 
     FeedProtocol newFeedProtocol(String address, int followersMax) {
-        return new FeedProtocol(followersMax, company == null ? null : company.authorityOf(address));
+        return new FeedProtocol(followersMax, holders == null ? null : holders.authorityOf(address));
     }
 
     long now() {
@@ -121,11 +129,17 @@ final class Tree {
     @Nullable
     Node resolve(String address) {
         return switch (address) {
-            case "members" -> members.get(random.nextInt(members.size()));
+            case "members" -> anyRunning(members);
             case "followers" -> followers.get(random.nextInt(options.serving));
             default -> address.startsWith("f") ? followers.get(Integer.parseInt(address.substring(1)))
                     : members.stream().filter(it -> it.address.equals(address)).findFirst().orElse(null);
         };
+    }
+
+    /** As the real transport, which tries all addresses of a name. */
+    private @Nullable Node anyRunning(List<Member> nodes) {
+        List<Member> running = nodes.stream().filter(it -> it.isUp).toList();
+        return running.isEmpty() ? null : running.get(random.nextInt(running.size()));
     }
 
     /** Some connections are slow, while there are faults. */
@@ -136,10 +150,10 @@ final class Tree {
     }
 
     void change() {
-        if (company == null) {
+        if (holders == null) {
             truth.change(now());
         } else {
-            company.change();
+            holders.change();
         }
         checks.latencies.committed(truth.living().newest().revision(), now());
         committed();
@@ -238,8 +252,8 @@ final class Tree {
     /** All faults end, except that one member may never hear from the others again. */
     void heal() {
         isFaulty = false;
-        if (company != null) {
-            company.grantAll();
+        if (holders != null) {
+            holders.grantAll();
             committed();
         }
         isFormerClusterAlive = false;

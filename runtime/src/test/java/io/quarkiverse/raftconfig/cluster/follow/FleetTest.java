@@ -1,0 +1,188 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+
+/**
+ * Counts what a write and the restart of a member send through a tree of many applications, each with 50 followers. The tests
+ * print the figures of {@code docs/reference/performance.md}.
+ */
+class FleetTest {
+
+    /** The default of {@code followers.max}. */
+    private static final int SERVED_MAX = 1_000;
+    private static final int SERVED_BY_LEADER = 10;
+    /** Long enough for a change to reach all followers, and for their reports to reach the members. */
+    private static final long SETTLE_MILLIS = 4_000;
+    private static final long NEVER_MILLIS = 1L << 40;
+
+    @Test
+    void threeMembersServeAHundredFollowers() {
+        new Run(2, 0).checkAll();
+    }
+
+    @Test
+    void threeMembersServeAThousandFollowers() {
+        new Run(20, 0).checkAll();
+    }
+
+    @Test
+    @Tag("core")
+    void threeMembersAndTenFollowersServeTenThousand() {
+        new Run(200, 10).checkAll();
+    }
+
+    private static final class Run {
+
+        private final Tree tree;
+        private final Fleet fleet;
+        private final int holders;
+        private final int serving;
+
+        Run(int applications, int serving) {
+            this.holders = applications * Fleet.INSTANCES;
+            this.serving = serving;
+            this.tree = new Tree(1,
+                    new Tree.Options(holders + serving, serving, SERVED_MAX, SERVED_MAX, SERVED_BY_LEADER, NEVER_MILLIS),
+                    it -> new Fleet(it, applications));
+            this.fleet = (Fleet) tree.holders();
+        }
+
+        void checkAll() {
+            tree.followers.forEach(follower -> tree.time.schedule(tree.random.nextInt(3_000_000), follower::start));
+            tree.checks.healed(30_000);
+            tree.time.passMillis(SETTLE_MILLIS);
+            print("followers by hops", hops());
+
+            Traffic idle = count("nothing happens", () -> {
+            });
+            assertThat(idle.frames()).isLessThanOrEqualTo(2 * (SETTLE_MILLIS / FeedTiming.ALIVE_MILLIS + 1) * all());
+
+            checkWrite("an own write", Fleet.OWN_NAME, Fleet.INSTANCES);
+            checkWrite("a shared write", Fleet.SHARED_NAME, holders);
+            checkManyOwnWrites();
+            checkRestart();
+            checkNewLeader();
+        }
+
+        /** The value goes to its readers and to the followers that serve. The others only learn the new revision. */
+        private void checkWrite(String what, String name, int readers) {
+            List<ApplicationBuild> builds = fleet.readersOf(name);
+            Traffic traffic = count(what, () -> {
+                builds.forEach(this::ask);
+                fleet.write(name);
+                tree.committed();
+            });
+
+            assertThat(traffic.frames("Part")).isEqualTo(readers + serving);
+            assertThat(traffic.frames(Traffic.EMPTY_STEP)).isEqualTo(holders - readers);
+            assertThat(traffic.frames("Ask")).isBetween((long) builds.size(), (long) builds.size() * mostHops());
+            assertThat(traffic.frames("Answer")).isEqualTo(traffic.frames("Ask"));
+            assertThat(traffic.frames("Census")).isLessThanOrEqualTo(readers + serving * SETTLE_MILLIS / 1_000);
+            tree.checks.healed(0);
+            assertThat(tree.members.stream().flatMap(it -> it.feedProtocol.census().instances().builds().values().stream()))
+                    .as("each build counts as current, also without a new census")
+                    .allMatch(it -> it.lowestRevision() == tree.truth.living().newest().revision());
+        }
+
+        private void ask(ApplicationBuild build) {
+            tree.checks.askApplication(tree.members.stream().filter(it -> it.feedProtocol.census().builds().contains(build))
+                    .findFirst().orElseThrow(), build);
+        }
+
+        /** The others learn the revision with a sign of life, however many writes there were. */
+        private void checkManyOwnWrites() {
+            int writes = 20;
+            Traffic traffic = count(writes + " own writes in a second", () -> {
+                for (int i = 0; i < writes; i++) {
+                    fleet.write(Fleet.OWN_NAME);
+                    tree.committed();
+                    tree.time.passMillis(1_000 / writes);
+                }
+            });
+
+            assertThat(traffic.frames("Part")).isEqualTo((long) writes * (Fleet.INSTANCES + serving));
+            assertThat(traffic.frames(Traffic.EMPTY_STEP)).isLessThanOrEqualTo(traffic.frames("Alive"))
+                    .isLessThanOrEqualTo(3L * holders);
+        }
+
+        /** Only the direct followers of the member look for another source, and they get no property again. */
+        private void checkRestart() {
+            Member member = tree.members.get(1);
+            int direct = member.followers.size();
+            long begun = tree.now();
+            tree.traffic = new Traffic();
+
+            member.kill();
+            do {
+                tree.time.passMillis(100);
+            } while (tree.checks.lost() > 0 && tree.now() - begun < 20_000);
+            assertThat(tree.checks.lost()).isZero();
+            assertThat(tree.now() - begun).isLessThan(FeedTiming.AGE_MILLIS_MAX);
+            print("a member with " + direct + " followers is killed",
+                    "all have a source after " + (tree.now() - begun) + " ms; " + tree.traffic);
+            member.restart();
+            tree.time.passMillis(SETTLE_MILLIS);
+            tree.checks.healed(SETTLE_MILLIS);
+            print("and is back, after " + (tree.now() - begun) + " ms", tree.traffic);
+            print("followers by hops", hops());
+
+            assertThat(tree.traffic.frames("Resume")).isBetween((long) direct, 2L * direct);
+            assertThat(tree.traffic.frames("Follow")).isLessThan(8L * direct);
+            assertThat(tree.traffic.frames("Part")).isZero();
+            assertThat(mostHops()).isLessThanOrEqualTo(2);
+        }
+
+        /** A member that becomes the leader refers most of its followers to others. */
+        private void checkNewLeader() {
+            tree.traffic = new Traffic();
+            long begun = tree.now();
+
+            tree.lead(tree.members.get(2));
+            tree.time.passMillis(FeedTiming.LEAVE_MILLIS_MAX + 1_000);
+            tree.checks.healed(20_000);
+            print("another member leads, after " + (tree.now() - begun) + " ms", tree.traffic);
+            print("followers by hops", hops());
+
+            assertThat(mostHops()).isLessThanOrEqualTo(2);
+        }
+
+        /** From the beginning of {@code action}, for {@link #SETTLE_MILLIS}. */
+        private Traffic count(String what, Runnable action) {
+            long end = tree.now() + SETTLE_MILLIS;
+            tree.traffic = new Traffic();
+            action.run();
+            tree.time.passMillis(end - tree.now());
+            print(what, tree.traffic);
+            return tree.traffic;
+        }
+
+        private long all() {
+            return tree.followers.size();
+        }
+
+        /** How many followers are so many links away from a member. */
+        private Map<Integer, Long> hops() {
+            return tree.followers.stream()
+                    .collect(Collectors.groupingBy(it -> it.path().size() - 1, TreeMap::new, Collectors.counting()));
+        }
+
+        private int mostHops() {
+            return hops().keySet().stream().max(Integer::compare).orElseThrow();
+        }
+
+        private void print(String what, Object figures) {
+            System.out.printf(Locale.ROOT, "%,d followers, %s: %s%n", holders, what, figures);
+        }
+    }
+}
