@@ -99,6 +99,9 @@ final class UnreadableSecrets implements LiveComponent {
     /** By stored name, why it can't be decrypted. */
     private SortedMap<String, String> reasons(StateWithTrial state) {
         SortedMap<String, String> reasons = new TreeMap<>();
+        if (state.committed().unreadable().isEmpty() && pinned.isEmpty()) {
+            return reasons;
+        }
         Stream.concat(
                 state.committed().unreadable().stream().flatMap(name -> Stream.ofNullable(phase.node().state().find(name))),
                 pinned.stream().filter(it -> !InternalNames.contain(it.name()) && state.find(it.name()) == null))

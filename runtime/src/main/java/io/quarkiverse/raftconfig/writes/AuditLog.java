@@ -37,10 +37,17 @@ public final class AuditLog {
      */
     static Uni<CompletedWrite> of(PendingWrite pending, Uni<CompletedWrite> call) {
         return pending.asked.is(Write.Option.DRY_RUN) || pending.asked.kind() instanceof RestoreWrite ? call
-                : call.onItem().invoke(() -> made(pending.write, pending.outcome))
-                        .onFailure().invoke(failure -> failed(pending, failure))
+                : call.onItemOrFailure().invoke((completed, failure) -> ended(pending, failure))
                         // A write continues if its caller cancels, so the cancellation must not reach the audit above.
                         .memoize().indefinitely();
+    }
+
+    private static void ended(PendingWrite pending, @Nullable Throwable failure) {
+        if (failure == null) {
+            made(pending.write, pending.outcome);
+        } else {
+            failed(pending, failure);
+        }
     }
 
     private static void made(Write write, @Nullable Outcome outcome) {
@@ -115,7 +122,7 @@ public final class AuditLog {
     }
 
     static String describeChanges(Write write) {
-        List<Change> changes = Stream.concat(write.changes(), write.internal().stream()).distinct().toList();
+        List<Change> changes = Stream.concat(write.changes().stream(), write.internal().stream()).distinct().toList();
         return PropertyName.shortened(changes, it -> what(it.name(), it.value() == null));
     }
 

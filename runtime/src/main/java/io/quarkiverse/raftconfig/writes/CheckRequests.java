@@ -87,7 +87,7 @@ final class CheckRequests {
         if (key == null && !storesClearText) {
             return values;
         }
-        write.changes().filter(it -> hidden.contains(it.name()))
+        write.changes().stream().filter(it -> hidden.contains(it.name()))
                 .collect(Collectors.groupingBy(Change::name, Collectors.flatMapping(it -> Stream.ofNullable(it.value()),
                         Collectors.toCollection(TreeSet::new))))
                 .forEach((name, written) -> {
@@ -106,7 +106,8 @@ final class CheckRequests {
             CompletableFuture<CombinedCheckResults> checkResults) {
         String by = write.transaction().by();
         String application = by.substring(0, Math.max(0, by.indexOf(FeedRequest.Write.NAME_END)));
-        List<String> names = write.origin() != Write.Origin.FOLLOWER ? List.of() : write.concerned().map(Change::name).toList();
+        List<String> names = write.origin() != Write.Origin.FOLLOWER ? List.of()
+                : write.concerned().stream().map(Change::name).toList();
         if (names.isEmpty() || !names.stream().allMatch(name -> application.equals(ParsedName.of(name).profile()))) {
             return checkResults;
         }
@@ -152,7 +153,7 @@ final class CheckRequests {
     }
 
     private static List<Change> sent(List<Change> changes, Set<String> hidden, Predicate<String> isSecret) {
-        return changes.stream().map(it -> {
+        return changes.isEmpty() ? changes : changes.stream().map(it -> {
             String value = it.value();
             if (value != null && hidden.contains(it.name())) {
                 value = isOwnAndNoFlag(it.name(), value) ? CheckRequest.NO_FLAG : SecretWrites.PLACEHOLDER;

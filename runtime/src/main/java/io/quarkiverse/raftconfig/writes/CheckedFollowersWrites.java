@@ -118,7 +118,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
                     .map(it -> now.contains(Plans.nameOf(it.name())) ? it : Plans.beginningNow(it)).toList();
             Write write = Write.decoded(Write.Origin.FOLLOWER, ChangeWrite.KIND,
                     transaction.with(meant, transaction.otherwise()), timeout);
-            Predicate<String> isStillSecret = writer.get().localContext().stillSecretIn(write);
+            Predicate<String> isStillSecret = writer.get().localContext().secrets(write)::isStillSecret;
             Stream.concat(transaction.changes().stream(), transaction.otherwise().stream())
                     .forEach(it -> requireNoSecret(it, isStillSecret));
             return write;

@@ -29,7 +29,7 @@ record CommandEncoder(Node node, SecretEncryption encryption) {
             return write;
         }
         boolean keepsPrefix = asked.expectedRevision() != Transaction.ANY_REVISION && node.status().reads(FeatureLevel.SHARES)
-                && write.concerned().allMatch(it -> it.name().startsWith(prefix));
+                && write.concerned().stream().allMatch(it -> it.name().startsWith(prefix));
         return keepsPrefix ? write : write.with(asked.withExpectedPrefix(""));
     }
 

@@ -26,7 +26,7 @@ record CommandSender(RetryingNodeClient nodeClient, CommandEncoder encoder, Secr
     CompletableFuture<CompletedWrite> send(PendingWrite pending, StampedCommand command, WriteContext context) {
         Write write = pending.write;
         CompletableFuture<? extends StampedCommand> encrypted = command instanceof Transaction transaction
-                ? secrets.encrypted(encoder.withBegunDurations(transaction, context.secretsIn(write)), write, context,
+                ? secrets.encrypted(encoder.withBegunDurations(transaction, context.secrets(write)::isSecret), write, context,
                         pending.deadline).thenCompose(it -> secrets.revealing(it, write, context, pending.deadline))
                 : CompletableFuture.completedFuture(command);
         CompletableFuture<Outcome> applied = encrypted
@@ -56,7 +56,7 @@ record CommandSender(RetryingNodeClient nodeClient, CommandEncoder encoder, Secr
         }
         pending.outcome = outcome;
         PublishedState after = nodeClient.node().state();
-        AuditLog.revealed(write, outcome, context.revealedBy(write));
+        AuditLog.revealed(write, outcome, context.secrets(write).revealed());
         write.kind().committed(write, context.encryption(), after);
         return CompletableFuture.completedFuture(OutcomeDecoder.decode(write, outcome, context, after.visible()));
     }

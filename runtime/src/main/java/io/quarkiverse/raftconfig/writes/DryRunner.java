@@ -58,7 +58,8 @@ record DryRunner(RetryingNodeClient nodeClient, WriteValidator validator, Comman
     /** On a follower: a member makes a dry run of {@code command}, and asks the applications. */
     private CompletableFuture<WriteContext> checkOnMember(PendingWrite pending, StampedCommand command, WriteContext context) {
         return nodeClient
-                .readingForDryRun(SecretWrites.withPlaceholders(command, context.secretsIn(pending.write)), pending.deadline,
+                .readingForDryRun(SecretWrites.withPlaceholders(command, context.secrets(pending.write)::isSecret),
+                        pending.deadline,
                         pending::setCheckResults)
                 .thenApplyAsync(later -> {
                     new UsageRules(validator, pending.write, context, pending.checkResults).requireChecks();

@@ -37,7 +37,7 @@ abstract sealed class ListedChangesWrite extends WriteKind
     final List<? extends StampedCommand> firstCommands(Write write, long revision, WriteContext context,
             RetryDetector retries) {
         Transaction asked = write.transaction();
-        Predicate<String> marked = retries.beforeFirstAttempt(write, context).secretsIn(write);
+        Predicate<String> marked = retries.beforeFirstAttempt(write, context).secrets(write)::isSecret;
         if (write.is(Write.Option.PROPOSED)) {
             return context.encryption().copies(encodeProposal(write), marked);
         }
@@ -70,7 +70,7 @@ abstract sealed class ListedChangesWrite extends WriteKind
             return null;
         }
         Map<String, Outcome.Result> clear = OutcomeDecoder.resultsInHistory(revision,
-                context.decrypted().narrowedTo(PropertyOwners.ofAll(write.changes().map(Change::name).toList())));
+                context.decrypted().narrowedTo(PropertyOwners.ofAll(write.changes().stream().map(Change::name).toList())));
         Map<String, Outcome.Result> shown = write.schedule().isLater() ? clear
                 : OutcomeDecoder.resultsInHistory(revision, state);
         List<Outcome.Result> results = new ArrayList<>();

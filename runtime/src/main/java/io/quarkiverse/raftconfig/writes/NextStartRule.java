@@ -25,7 +25,7 @@ public record NextStartRule(ApplicationChecks values) {
     private static final String AFTER_ENDS = ". This concerns the time after the planned end of a temporary value";
 
     boolean mayReject(Write write) {
-        return write.changes().filter(it -> !InternalNames.contain(it.name())).anyMatch(values::mayPreventNextStart);
+        return write.changes().stream().filter(it -> !InternalNames.contain(it.name())).anyMatch(values::mayPreventNextStart);
     }
 
     /** May block. */

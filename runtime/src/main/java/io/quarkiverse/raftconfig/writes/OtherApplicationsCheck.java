@@ -61,14 +61,14 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
     Uni<List<ImportDrift>> overrides(Write write, WriteContext context) {
         return Uni.createFrom()
                 .completionStage(() -> nodeClient.askingOthers(
-                        () -> CheckRequests.ofUsage(write, context, context.secretsIn(write)), false, true,
+                        () -> CheckRequests.ofUsage(write, context, context.secrets(write)::isSecret), false, true,
                         nodeClient.deadline(write.timeout().dividedBy(2))))
                 .map(checkResults -> ImportDrift.overridesIn(checkResults, write.transaction().changes()));
     }
 
     private CompletableFuture<CombinedCheckResults> checkResults(Write write, WriteContext context, Deadline deadline) {
         return CheckRequests.hidingOtherApplications(write,
-                nodeClient.askingOthers(() -> CheckRequests.of(write, context, context.secretsIn(write)),
+                nodeClient.askingOthers(() -> CheckRequests.of(write, context, context.secrets(write)::isSecret),
                         write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline));
     }
 
@@ -79,7 +79,7 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
             return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
         }
         CompletableFuture<CombinedCheckResults> ofOthers = nodeClient.askingOthers(
-                () -> CheckRequests.ofStart(write, context, context.secretsIn(write)), false, true,
+                () -> CheckRequests.ofStart(write, context, context.secrets(write)::isSecret), false, true,
                 deadline);
         List<CodedViolation> own = new NextStartRule(validator.values()).problems(write, context);
         return ofOthers.handle((checkResults, failure) -> failure != null && failure.getCause() instanceof Refused refused

@@ -1,12 +1,12 @@
 package io.quarkiverse.raftconfig.writes;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -97,16 +97,25 @@ final class OutcomeDecoder {
     /** A later write of a property cancels what is planned for it; a new end only replaces the earlier one. */
     static List<PlannedChange> cancelledPlans(Write write, Outcome.Applied outcome, WriteContext before,
             ClientVisibleState after) {
-        Set<String> changed = outcome.results().stream().filter(it -> it.property() != null || it.existed())
-                .map(it -> Plans.nameOf(it.name())).collect(Collectors.toSet());
+        Set<String> changed = new HashSet<>();
+        for (Outcome.Result result : outcome.results()) {
+            if (result.property() != null || result.existed()) {
+                changed.add(Plans.nameOf(result.name()));
+            }
+        }
         if (outcome.repeated() || changed.isEmpty()) {
             return List.of();
         }
         // The earlier state may lag behind, and the history lacks plans of lower feature levels, which the leader removes later.
-        Stream<PlanEvent> events = write.is(Write.Option.DRY_RUN) || outcome.revision() < after.oldestRevision()
-                ? Stream.empty()
-                : after.planEvents(outcome.revision()).stream().filter(it -> it.type() == PlanEvent.Type.CANCELLED);
-        return Stream.concat(before.visible().plansOf(changed).stream(), events.map(PlanEvent::plan)).distinct()
+        List<PlanEvent> events = write.is(Write.Option.DRY_RUN) || outcome.revision() < after.oldestRevision() ? List.of()
+                : after.planEvents(outcome.revision());
+        List<PlannedChange> earlier = before.visible().plansOf(changed);
+        if (earlier.isEmpty() && events.isEmpty()) {
+            return List.of();
+        }
+        Stream<PlannedChange> cancelled = events.stream().filter(it -> it.type() == PlanEvent.Type.CANCELLED)
+                .map(PlanEvent::plan);
+        return Stream.concat(earlier.stream(), cancelled).distinct()
                 .filter(it -> write.schedule().isNow() || it.kind() != PlannedChange.Kind.END).toList();
     }
 }

@@ -22,7 +22,7 @@ record RequiredApprovals(NameRules names) {
         if (!names.haveApprovals() || cancelsBegin) {
             return write;
         }
-        List<String> listed = write.concerned().map(Change::name).filter(names::needsApproval).distinct().toList();
+        List<String> listed = write.concerned().stream().map(Change::name).filter(names::needsApproval).distinct().toList();
         if (listed.isEmpty()) {
             return write;
         } else if (!write.is(Write.Option.WITHOUT_APPROVAL)) {

@@ -26,12 +26,14 @@ public record RequiredTrials(WriteValidator validator) {
         if (trial != null && trial.leavesOut()) {
             write.rights().requireAdmin("a trial that leaves out applications");
         }
-        if (write.is(Write.Option.WITHOUT_TRIAL)) {
+        if (!validator.names().haveTrials()) {
+            return write;
+        } else if (write.is(Write.Option.WITHOUT_TRIAL)) {
             // Even if the value is not new: a retry must be the same write.
-            List<String> listed = write.changes().map(Change::name).filter(validator::needsTrial).distinct().toList();
+            List<String> listed = write.changes().stream().map(Change::name).filter(validator::needsTrial).distinct().toList();
             return listed.isEmpty() ? write : AdminExemption.FROM_TRIAL.granted(write, listed);
         } else if (!write.is(Write.Option.DRY_RUN)) {
-            WriteErrors.refuse(write.changes().flatMap(it -> Stream.ofNullable(problem(it, write, state))
+            WriteErrors.refuse(write.changes().stream().flatMap(it -> Stream.ofNullable(problem(it, write, state))
                     .map(problem -> problem.at(PropertyName.printable(it.name())))).distinct().toList());
         }
         return write;

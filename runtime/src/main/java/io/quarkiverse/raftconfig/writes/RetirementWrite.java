@@ -57,7 +57,8 @@ public final class RetirementWrite extends WriteKind {
     @Override
     Transaction encodeProposal(Write write) {
         return Proposal
-                .retiring(write.transaction().with(Stream.concat(write.changes(), checkedInternal(write)).toList(), List.of()));
+                .retiring(write.transaction().with(Stream.concat(write.changes().stream(), checkedInternal(write)).toList(),
+                        List.of()));
     }
 
     @Override

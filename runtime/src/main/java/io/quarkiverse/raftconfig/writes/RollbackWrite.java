@@ -123,7 +123,7 @@ public final class RollbackWrite extends WriteKind {
     /** Whether a {@link Rollback} would give a secret name a value in clear text. A transaction encrypts that value. */
     boolean bringsBackClearText(Write write, WriteContext context) {
         return valueSources(context.stored()).filter(it -> !EncryptedValue.isEncrypted(it.value())).map(Property::name)
-                .anyMatch(context.stillSecretIn(write));
+                .anyMatch(context.secrets(write)::isStillSecret);
     }
 
     /** Whether a {@link Rollback} would restore or end proposals, or give a property a value that is encrypted for a plan. */
@@ -148,12 +148,12 @@ public final class RollbackWrite extends WriteKind {
     @Override
     CompletedWrite result(Write write, Outcome outcome, WriteContext before, ClientVisibleState after) {
         Outcome.RolledBack done = outcome instanceof Outcome.Applied applied
-                ? new Outcome.RolledBack(applied.revision(), write.concerned().findAny().isPresent(), applied.repeated())
+                ? new Outcome.RolledBack(applied.revision(), !write.concerned().isEmpty(), applied.repeated())
                 : (Outcome.RolledBack) outcome;
         if (!write.is(Write.Option.DRY_RUN)) {
             return resultOf(done, after.narrowedTo(prefix));
         }
-        Predicate<String> isSecret = before.stillSecretIn(write);
+        Predicate<String> isSecret = before.secrets(write)::isStillSecret;
         List<PropertyChange> changes = storedChanges(before).stream()
                 .map(it -> it.after() == null || !isSecret.test(it.name()) ? it
                         : new PropertyChange(it.name(), it.before(), SecretWrites.withheld(it.after())))
@@ -230,6 +230,6 @@ public final class RollbackWrite extends WriteKind {
 
     @Override
     void checkSizes(Write write, WriteValidator validator) {
-        validator.checkSizesOfMany("a rollback changes ", write.concerned());
+        validator.checkSizesOfMany("a rollback changes ", write.concerned().stream());
     }
 }

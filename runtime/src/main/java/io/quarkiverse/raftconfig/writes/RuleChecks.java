@@ -59,7 +59,7 @@ final class RuleChecks {
             case TYPES -> passing(write, () -> validator.checkTypes(write, context));
             case NEW_VALUES -> passing(write, () -> validator.checkNewValues(write, context));
             case RIGHTS -> passing(write,
-                    () -> write.rights().requireWrite(write.concerned().map(Change::name).distinct().toList()));
+                    () -> write.rights().requireWrite(write.concerned().stream().map(Change::name).distinct().toList()));
             case CONDITIONS -> passing(write, () -> checkConditions(write, context));
             case REVEALABLE -> passing(write, () -> checkRevealable(write, context));
             case DRIFT -> passing(write, () -> DriftSearch.check(write, context));
@@ -109,7 +109,7 @@ final class RuleChecks {
 
     /** A plan would keep the secret value in clear text, and a proposal would show the new one before its approval. */
     private void checkRevealable(Write write, WriteContext context) {
-        Set<String> revealed = context.revealedBy(write);
+        Set<String> revealed = context.secrets(write).revealed();
         if (revealed.isEmpty()) {
             return;
         }
@@ -120,7 +120,7 @@ final class RuleChecks {
             throw WriteErrors.refused("secret",
                     ReasonCode.NOT_POSSIBLE.of("can't make " + names + " readable in a change that begins or ends later"));
         } else if (!write.is(Write.Option.WITHOUT_APPROVAL)
-                && write.changes().map(Change::name).anyMatch(validator.names()::needsApproval)) {
+                && write.changes().stream().map(Change::name).anyMatch(validator.names()::needsApproval)) {
             throw WriteErrors.refused("secret", ReasonCode.NOT_POSSIBLE.of("can't make " + names
                     + " readable in a change that waits for an approval. An administrator can make it without the approval"));
         }
@@ -174,10 +174,11 @@ final class RuleChecks {
         } else if (write.kind() instanceof ImportWrite) {
             throw RejectedWrite.of(RejectedWrite.Reason.NO_CONDITION, ReasonCode.IMPORT_NEEDS_REVISION.of());
         }
-        Predicate<Change> putsSecret = needingIfMatch(write, context);
+        SecretClassifier secrets = context.secrets(write);
+        Predicate<Change> putsSecret = it -> it.value() != null && needsIfMatch(it.name(), secrets, context);
         UnaryOperator<Change> onlyIfAbsent = it -> putsSecret.test(it) ? new Change(it.name(), it.value(), Expectation.absent())
                 : it;
-        Change secret = write.concerned().filter(putsSecret).findFirst().orElse(null);
+        Change secret = write.concerned().stream().filter(putsSecret).findFirst().orElse(null);
         if (secret == null) {
             return write;
         } else if (write.kind() instanceof RollbackWrite) {
@@ -192,10 +193,9 @@ final class RuleChecks {
     }
 
     /** The caller could read a value that was in clear text until now, so that one needs no {@code If-Match}. */
-    private Predicate<Change> needingIfMatch(Write write, WriteContext context) {
-        Predicate<String> wasSecret = context.stored().encryptedNames().or(context.secretNamesIn(write));
-        Predicate<String> isNewSecret = context.secretsIn(write).and(name -> context.stored().find(name) == null);
-        return change -> change.value() != null && wasSecret.or(isNewSecret).test(change.name());
+    private static boolean needsIfMatch(String name, SecretClassifier secrets, WriteContext context) {
+        return secrets.isEncrypted(name) || secrets.isSecretName(name)
+                || (secrets.isSecret(name) && context.stored().find(name) == null);
     }
 
     /** Whether {@link WriteRule#IF_MATCH} has added the expectation of {@code change}. */
@@ -209,7 +209,7 @@ final class RuleChecks {
      */
     static Throwable explained(Throwable failure, Write write) {
         return failure instanceof RevisionMismatch mismatch
-                && write.changes().anyMatch(it -> it.name().equals(mismatch.name()) && isGuard(it, write))
+                && write.changes().stream().anyMatch(it -> it.name().equals(mismatch.name()) && isGuard(it, write))
                         ? RejectedWrite.of(RejectedWrite.Reason.NO_CONDITION,
                                 ReasonCode.SECRET_EXISTS.of(String.valueOf(mismatch.getMessage())).with("name",
                                         mismatch.name()))
@@ -218,8 +218,11 @@ final class RuleChecks {
 
     /** An import may have plans, because older exports have them. */
     private static void refuseReservedNames(Write write) {
+        if (!InternalNames.areIn(write.changes())) {
+            return;
+        }
         // The name of a token is rejected as an invalid one.
-        List<String> names = write.changes().map(Change::name)
+        List<String> names = write.changes().stream().map(Change::name)
                 .filter(it -> InternalNames.contain(it) && !InternalNames.isTokenOrWebhook(it))
                 .toList();
         if (write.origin() == Write.Origin.HTTP) {
@@ -250,7 +253,7 @@ final class RuleChecks {
     }
 
     private static void checkRemovals(Write write) {
-        List<Change> removals = write.changes().filter(it -> it.value() == null).toList();
+        List<Change> removals = write.changes().stream().filter(it -> it.value() == null).toList();
         if (removals.size() > write.importSafeguards().removalsMax()) {
             throw WriteErrors.refused("maxRemovals",
                     ReasonCode.TOO_MANY_REMOVALS.of(write.importSafeguards().removalsMax(), removals.size(),

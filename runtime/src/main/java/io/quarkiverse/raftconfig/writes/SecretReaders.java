@@ -40,14 +40,17 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 record SecretReaders(Node node, WriteValidator validator) {
     /** {@link WriteRule#READABLE_SECRETS}. */
     void check(Write write, WriteContext context, CombinedCheckResults checkResults) {
-        List<String> names = write.concerned().filter(it -> it.value() != null).map(Change::name)
-                .filter(context.secretsIn(write)).distinct().toList();
+        SecretClassifier secrets = context.secrets(write);
         if (write.is(Write.Option.ACCEPTS_UNREADABLE)) {
             write.rights().requireAdmin("a write with unreadable=accept");
             return;
+        } else if (write.concerned().stream().noneMatch(it -> it.value() == null || secrets.isSecret(it.name()))) {
+            return;
         }
+        List<String> names = write.concerned().stream().filter(it -> it.value() != null).map(Change::name)
+                .filter(secrets::isSecret).distinct().toList();
         WriteErrors.refuse(names.isEmpty() ? List.of() : withheld(names, context, checkResults));
-        WriteErrors.refuse(write.changes().filter(it -> it.value() == null).map(Change::name)
+        WriteErrors.refuse(write.changes().stream().filter(it -> it.value() == null).map(Change::name)
                 .flatMap(name -> Stream.ofNullable(revealedBy(name, context, checkResults))).toList());
         if (!names.isEmpty() && write.kind() instanceof RollbackWrite rollback
                 && !rollback.bringsBackClearText(write, context)) {

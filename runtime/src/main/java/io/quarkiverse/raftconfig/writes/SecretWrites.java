@@ -56,8 +56,8 @@ final class SecretWrites {
         // Leaves half of the time for the write itself.
         long halfAtMillis = node.nowMillis() + deadline.leftMillis() / 2;
         boolean isRequired = (write.is(Write.Option.SECRET) || node.status().reads(FeatureLevel.NO_SECRET_DOWNGRADE))
-                && SecretEncryption.hasSecret(transaction, context.markedIn(write));
-        return encrypted(transaction, context.secretsIn(write), isRequired, deadline,
+                && SecretEncryption.hasSecret(transaction, context.secrets(write)::isMarked);
+        return encrypted(transaction, context.secrets(write)::isSecret, isRequired, deadline,
                 new Deadline(node, Math.min(meeting.atMillis(), halfAtMillis)));
     }
 
@@ -90,7 +90,7 @@ final class SecretWrites {
 
     /** The same command, which ends the secrecy of its names if {@code write} does. */
     CompletableFuture<Transaction> revealing(Transaction transaction, Write write, WriteContext context, Deadline deadline) {
-        if (context.revealedBy(write).isEmpty()) {
+        if (context.secrets(write).revealed().isEmpty()) {
             return CompletableFuture.completedFuture(transaction);
         }
         return nodeClient.raisingFeatureLevel(FeatureLevel.SECRET_MARKS, deadline).thenApply(obstacle -> {
@@ -134,7 +134,7 @@ final class SecretWrites {
                 || applied.results().isEmpty()) {
             return completed;
         }
-        Predicate<String> isMarked = context.markedIn(write);
+        Predicate<String> isMarked = context.secrets(write)::isMarked;
         List<Outcome.Result> results = applied.results().stream().map(result -> {
             Property it = result.property();
             return it == null || EncryptedValue.isEncrypted(it.value()) || !isMarked.test(it.name()) ? result

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.writes;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -22,6 +23,7 @@ import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
@@ -34,7 +36,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
         boolean isExempt = write.origin() == Write.Origin.FOLLOWER
                 && (!checkResults.areComplete() || UndoWrite.isUndoOrRollback(write, context));
         if (!isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
-            refuse(write.kind() instanceof ImportWrite ? withoutSameValues() : write.changes(), name -> {
+            refuse(write.kind() instanceof ImportWrite ? withoutSameValues().toList() : write.changes(), name -> {
                 CodedReason unknown = checkResults.byBuild() == null ? null : whyUnknown(name);
                 return unknown == null ? whyUnconfirmed(name) : unknown;
             });
@@ -71,7 +73,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
     /** {@link WriteRule#USED_NAMES}. */
     void checkUsed() {
         if (write.importSafeguards().rejectsUnused()) {
-            refuse(withoutSameValues(), name -> {
+            refuse(withoutSameValues().toList(), name -> {
                 String why = whyUnused(name);
                 return why == null ? null : ReasonCode.UNUSED_NAME.of(why);
             });
@@ -105,11 +107,19 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
         return "is rejected by the application " + PropertyName.printable(build.application()) + ": it " + reason;
     }
 
-    private static void refuse(Stream<Change> changes, Function<String, @Nullable CodedReason> problem) {
-        WriteErrors.refuse(changes.filter(it -> it.value() != null).map(Change::name).map(InternalNames::propertyOf)
-                .flatMap(name -> Stream.ofNullable(problem.apply(name))
-                        .map(why -> why.at(PropertyName.printable(name))))
-                .limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList());
+    private static void refuse(List<Change> changes, Function<String, @Nullable CodedReason> problem) {
+        List<CodedViolation> violations = new ArrayList<>();
+        for (Change change : changes) {
+            String name = InternalNames.propertyOf(change.name());
+            CodedReason why = change.value() == null ? null : problem.apply(name);
+            if (why != null) {
+                violations.add(why.at(PropertyName.printable(name)));
+            }
+            if (violations.size() == WriteValidator.IMPORT_VIOLATIONS_MAX) {
+                break;
+            }
+        }
+        WriteErrors.refuse(violations);
     }
 
     /** An import from an {@link ImportSource} writes some values again, only to mark them. */
@@ -129,12 +139,12 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
         if (!rejectsUnchecked()) {
             return;
         }
-        Predicate<String> secrets = context.secretsIn(write);
+        Predicate<String> secrets = context.secrets(write)::isSecret;
         Predicate<Change> isSecret = it -> secrets.test(it.name());
         // An application gets a placeholder for a secret that it can't read, so it may have to leave out some checks.
-        boolean hasSecrets = write.concerned().anyMatch(isSecret);
+        boolean hasSecrets = write.concerned().stream().anyMatch(isSecret);
         // Applications are not asked about a plan that is restored or ended. They check its value when it begins.
-        SortedSet<String> missing = write.changes().filter(it -> !InternalNames.contain(it.name()))
+        SortedSet<String> missing = write.changes().stream().filter(it -> !InternalNames.contain(it.name()))
                 .filter(isSecret.negate()).map(Change::name)
                 .flatMap(name -> (hasSecrets ? checkResults.silentAbout(name) : checkResults.incompleteFor(name)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -104,6 +104,9 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
     }
 
     public Write with(Set<Option> added) {
+        if (added.isEmpty()) {
+            return this;
+        }
         Set<Option> more = EnumSet.noneOf(Option.class);
         more.addAll(options);
         more.addAll(added);
@@ -154,19 +157,19 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
 
     /** False until its kind has computed them. Internal changes count too. */
     boolean hasChanges() {
-        return !internal.isEmpty() || changes().findAny().isPresent();
+        return !internal.isEmpty() || !changes().isEmpty();
     }
 
     /** The changes of both branches. */
-    Stream<Change> changes() {
-        return transaction.otherwise().isEmpty() ? transaction.changes().stream()
-                : Stream.concat(transaction.changes().stream(), transaction.otherwise().stream());
+    List<Change> changes() {
+        return transaction.allChanges();
     }
 
     /** What the rules check: the changes, and what it stores in plans and proposals, all by the names of their properties. */
-    Stream<Change> concerned() {
-        return (internal.isEmpty() ? changes() : Stream.concat(changes(), kind.checkedInternal(this)))
-                .map(InternalNames::meant);
+    List<Change> concerned() {
+        List<Change> changes = changes();
+        return internal.isEmpty() && !InternalNames.areIn(changes) ? changes
+                : Stream.concat(changes.stream(), kind.checkedInternal(this)).map(InternalNames::meant).toList();
     }
 
     /** Without values. */

@@ -60,7 +60,7 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
 
     /** {@link WriteRule#SIZE}: by default the limits of an import. What a write plans comes on top of them. */
     void checkSizes(Write write, WriteValidator validator) {
-        validator.checkSizesOfImport(write.changes());
+        validator.checkSizesOfImport(write.changes().stream());
     }
 
     /** Whether its values come from the caller, so that other applications check their names too. */
@@ -110,7 +110,8 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
 
     /** {@code state} with the history of the owners whose names {@code write} may have changed. */
     PublishedState narrow(PublishedState state, Write write) {
-        return listsChanges() ? state.narrowedTo(PropertyOwners.ofAll(write.changes().map(Change::name).toList())) : state;
+        return listsChanges() ? state.narrowedTo(PropertyOwners.ofAll(write.changes().stream().map(Change::name).toList()))
+                : state;
     }
 
     /** Whether the command has failed only because the state has changed since it was encoded, so it may be encoded again. */

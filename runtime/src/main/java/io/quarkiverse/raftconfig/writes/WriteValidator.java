@@ -106,7 +106,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
     }
 
     private void checkFlags(Write write, WriteContext context) {
-        List<Change> flags = write.changes().filter(it -> FeatureFlags.isName(it.name())).toList();
+        List<Change> flags = write.changes().stream().filter(it -> FeatureFlags.isName(it.name())).toList();
         if (!flags.isEmpty()) {
             Set<String> removed = flags.stream().filter(it -> it.value() == null).map(Change::name).collect(Collectors.toSet());
             FlagChecks checks = new FlagChecks(this, context.visible().table(), removed::contains);
@@ -125,7 +125,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
             addIfAny(violations, compare.name(), PropertyName.problem(compare.name()));
             addIfAny(violations, compare.name(), expectationProblem(compare.name(), compare.expectation(), isSecret));
         }
-        write.concerned().takeWhile(it -> violations.size() < violationsMax)
+        write.concerned().stream().takeWhile(it -> violations.size() < violationsMax)
                 .filter(it -> !(write.kind() instanceof RestoreWrite) || !isIgnoredSetting(it.name()))
                 .forEach(it -> addProblems(violations, it, ofApplication, isSecret));
         String comment = write.transaction().comment();
@@ -224,7 +224,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
         }
         long total = transaction.compares().stream()
                 .mapToLong(it -> checkSizes(new Change(it.name(), null, it.expectation()))).sum()
-                + write.concerned().mapToLong(this::checkSizes).sum();
+                + write.concerned().stream().mapToLong(this::checkSizes).sum();
         if (total > limits.transactionBytes()) {
             throw tooLarge("a write has " + total + " bytes of names and values", limits.transactionBytes(),
                     "limits.transaction-size");

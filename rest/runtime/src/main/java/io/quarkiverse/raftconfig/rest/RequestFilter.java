@@ -128,7 +128,8 @@ public class RequestFilter {
      */
     private static String within(String api, RoutingContext context) {
         String path = context.normalizedPath();
-        boolean whole = slashes(path) == slashes(context.request().path());
+        String sent = context.request().path();
+        boolean whole = path.equals(sent) || slashes(path) == slashes(sent);
         return whole && path.length() > api.length() ? path.substring(api.length() + 1) : "";
     }
 

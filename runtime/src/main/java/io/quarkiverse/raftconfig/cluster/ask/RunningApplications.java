@@ -1,6 +1,8 @@
 package io.quarkiverse.raftconfig.cluster.ask;
 
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -71,8 +74,15 @@ public final class RunningApplications {
     private volatile SortedMap<ApplicationBuild, BuildConstraints> buildConstraints = Collections.emptySortedMap();
     /** What the connected members have announced. */
     private final ConcurrentMap<NodeId, FeedFrame.Builds> ofMembers = new ConcurrentSkipListMap<>();
+    /** Counts the changes of {@link #ofMembers}. */
+    private final AtomicLong announcements = new AtomicLong();
+    private volatile @Nullable Indexed indexed;
     private final Map<ApplicationBuild, Long> silentUntilMillis = new ConcurrentHashMap<>();
     private final RejectionRateLimiter rejections = new RejectionRateLimiter();
+
+    /** The result of {@link #announced()}, and what it was computed from. */
+    private record Indexed(SortedSet<ApplicationBuild> below, long announcements, BuildIndex builds) {
+    }
 
     /**
      * @param checkers the same members, with a limit of their own: one write may ask them about a thousand builds
@@ -123,12 +133,14 @@ public final class RunningApplications {
         });
         ofMembers.keySet().retainAll(connected);
         connected.forEach(member -> ofMembers.putIfAbsent(member, NOT_ANNOUNCED));
+        announcements.incrementAndGet();
         announce();
         starts.connected(connected);
     }
 
     public void announced(NodeId member, FeedFrame.Builds builds) {
         FeedFrame.Builds before = ofMembers.put(member, builds);
+        announcements.incrementAndGet();
         sumConstraints();
         if (before == null || before.equals(NOT_ANNOUNCED)) {
             // It may have missed what this member has announced.
@@ -195,7 +207,8 @@ public final class RunningApplications {
         // In the store of one application, a profile that nobody has belongs to another environment.
         boolean reportsAbsent = (isForFollower || !here.equals(ApplicationBuild.UNKNOWN))
                 && (followers.get() != ConnectedFollowers.NONE || here.profiles().contains(here.application()));
-        if (!isForFollower && !reportsAbsent && announced().allMatch(build -> own != null && build.equals(here))) {
+        if (!isForFollower && !reportsAbsent
+                && announced().all().stream().allMatch(build -> own != null && build.equals(here))) {
             return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
         }
         CheckRequest asked = checkRequest.get();
@@ -242,25 +255,29 @@ public final class RunningApplications {
 
     /** @param name of an application, or one of its profiles */
     private boolean isRunning(String name) {
-        return Stream.concat(Stream.of(ownBuild()), announced())
-                .anyMatch(build -> build.has(name) || build.application().equals(name));
+        ApplicationBuild here = ownBuild();
+        return here.has(name) || here.application().equals(name) || announced().has(name);
     }
 
     /** Those that may read a name of the write, but had no instance to ask at {@code askedMillis}. */
     private List<String> absent(WriteCheckRound round, long askedMillis) {
-        return Stream.concat(round.absent().stream(), expected.names(askedMillis)
-                .filter(name -> !isRunning(name) && round.hasSharedNames()).map(PropertyName::printable)).toList();
+        List<String> absent = new ArrayList<>(round.absent());
+        if (round.hasSharedNames()) {
+            expected.names(askedMillis).filter(name -> !isRunning(name)).map(PropertyName::printable).forEach(absent::add);
+        }
+        return absent;
     }
 
     private WriteCheckRound round(CheckRequest asked, ApplicationBuild here, boolean isForFollower) {
-        // A store has hundreds of builds, and most writes concern those of one application.
-        List<@Nullable String> profiles = asked.names().map(name -> ParsedName.of(name).profile()).distinct().toList();
-        SortedSet<ApplicationBuild> builds = announced().filter(build -> profiles.stream().anyMatch(build::mayRead))
-                .collect(Collectors.toCollection(TreeSet::new));
+        Set<@Nullable String> profiles = new HashSet<>();
+        asked.names().forEach(name -> profiles.add(ParsedName.of(name).profile()));
+        SortedSet<ApplicationBuild> builds = new TreeSet<>();
+        BuildIndex announced = announced();
+        profiles.forEach(profile -> announced.addReaders(profile, builds));
         if (isForFollower || !here.equals(ApplicationBuild.UNKNOWN)) {
             builds.add(here);
         }
-        return new WriteCheckRound(asked, builds, here, isForFollower);
+        return new WriteCheckRound(asked, profiles, builds, here, isForFollower);
     }
 
     private SortedMap<ApplicationBuild, CompletableFuture<FeedResponse>> ask(WriteCheckRound round, long othersMillis,
@@ -297,8 +314,12 @@ public final class RunningApplications {
     /** Whether an application with another name than the one on this node has {@code profile}. */
     public boolean isProfileOfAnother(String profile) {
         String here = ownBuild().application();
-        return announced().anyMatch(
-                build -> !build.isUnknown() && build.profiles().contains(profile) && !build.application().equals(here));
+        for (ApplicationBuild build : announced().listing(profile)) {
+            if (!build.isUnknown() && !build.application().equals(here)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The instance on this member, and those that follow it. Never fails. */
@@ -326,13 +347,21 @@ public final class RunningApplications {
     }
 
     public SortedSet<ApplicationBuild> builds() {
-        return Stream.concat(announced(), Stream.of(ownBuild())).collect(Collectors.toCollection(TreeSet::new));
+        return Stream.concat(announced().all().stream(), Stream.of(ownBuild())).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The builds on all other nodes. Some occur several times. */
-    private Stream<ApplicationBuild> announced() {
-        return Stream.concat(followers.get().builds().stream(),
-                ofMembers.values().stream().flatMap(it -> it.builds().stream()));
+    /** The builds on all other nodes. */
+    @SuppressWarnings("ReferenceEquality") // The followers return the same set until it changes.
+    private BuildIndex announced() {
+        SortedSet<ApplicationBuild> below = followers.get().builds();
+        long count = announcements.get();
+        Indexed known = indexed;
+        if (known == null || known.below != below || known.announcements != count) {
+            known = new Indexed(below, count, new BuildIndex(
+                    Stream.concat(below.stream(), ofMembers.values().stream().flatMap(it -> it.builds().stream()))));
+            indexed = known;
+        }
+        return known.builds;
     }
 
     private boolean isSilent(ApplicationBuild build) {

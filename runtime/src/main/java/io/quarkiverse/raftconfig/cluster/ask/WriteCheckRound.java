@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.ask;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,14 +16,14 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
-import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.reason.CodedReason;
@@ -45,6 +46,7 @@ final class WriteCheckRound {
     /** For each profile in the write, the applications that have it. */
     private final SortedMap<String, Set<String>> applicationsByProfile = new TreeMap<>();
     private final SortedMap<ApplicationBuild, Part> parts = new TreeMap<>();
+    private final boolean hasSharedNames;
 
     /**
      * What one build is asked.
@@ -60,26 +62,31 @@ final class WriteCheckRound {
     }
 
     /**
+     * @param profiles of the names in the request, with null if one has none
      * @param builds at least those that may read one of the names, and {@code own}
      * @param own of this member; {@link ApplicationBuild#UNKNOWN} while its application starts
      * @param isForFollower as in {@link RunningApplications#check}
      */
-    WriteCheckRound(CheckRequest checkRequest, SortedSet<ApplicationBuild> builds, ApplicationBuild own,
+    WriteCheckRound(CheckRequest checkRequest, Set<@Nullable String> profiles, SortedSet<ApplicationBuild> builds,
+            ApplicationBuild own,
             boolean isForFollower) {
         this.checkRequest = checkRequest;
         this.builds = builds;
         this.own = own;
         this.isForFollower = isForFollower;
-        checkRequest.names().flatMap(name -> Stream.ofNullable(ParsedName.of(name).profile())).distinct()
-                .forEach(profile -> applicationsByProfile.put(profile,
-                        builds.stream().filter(build -> build.has(profile)).map(ApplicationBuild::application)
-                                .collect(Collectors.toSet())));
+        this.hasSharedNames = profiles.stream().anyMatch(it -> it == null || !PropertyName.canNameApplication(it));
+        for (String profile : profiles) {
+            if (profile != null) {
+                applicationsByProfile.put(profile, builds.stream().filter(build -> build.has(profile))
+                        .map(ApplicationBuild::application).collect(Collectors.toSet()));
+            }
+        }
         // Most builds get the same part, which is encoded once.
         Map<List<String>, Optional<Part>> byProfiles = new HashMap<>();
         for (ApplicationBuild build : builds) {
             if (isForFollower || !build.equals(own) || build.equals(ApplicationBuild.UNKNOWN)) {
                 byProfiles.computeIfAbsent(applicationsByProfile.keySet().stream().filter(build::mayRead).toList(),
-                        profiles -> part(checkRequest.concerning(build))).ifPresent(part -> parts.put(build, part));
+                        read -> part(checkRequest.concerning(build))).ifPresent(part -> parts.put(build, part));
             }
         }
     }
@@ -90,9 +97,10 @@ final class WriteCheckRound {
 
     /** By the builds that may read one of the names. The owners of names come first. */
     List<Map.Entry<ApplicationBuild, Part>> parts() {
-        return parts.entrySet().stream().sorted(Comparator.comparing(
-                part -> applicationsByProfile.keySet().stream().noneMatch(profile -> ownsProfile(part.getKey(), profile))))
-                .toList();
+        List<Map.Entry<ApplicationBuild, Part>> sorted = new ArrayList<>(parts.entrySet());
+        sorted.sort(Comparator.comparing(
+                part -> applicationsByProfile.keySet().stream().noneMatch(profile -> ownsProfile(part.getKey(), profile))));
+        return sorted;
     }
 
     /** Whether the write has own names of {@code build}, and none of another application. Then it may always reject it. */
@@ -113,12 +121,14 @@ final class WriteCheckRound {
 
     /** Whether the write has a name that any application may read. */
     boolean hasSharedNames() {
-        return checkRequest.names().map(name -> ParsedName.of(name).profile())
-                .anyMatch(profile -> profile == null || !PropertyName.canNameApplication(profile));
+        return hasSharedNames;
     }
 
     /** The applications that have names in the write, but no running instance. A build of an earlier version may be any. */
     List<String> absent() {
+        if (!applicationsByProfile.containsValue(Set.of())) {
+            return List.of();
+        }
         boolean areAllKnown = builds.stream().allMatch(it -> !it.profiles().isEmpty() || it.equals(ApplicationBuild.UNKNOWN));
         return applicationsByProfile.entrySet().stream()
                 .filter(it -> areAllKnown && it.getValue().isEmpty() && PropertyName.canNameApplication(it.getKey()))

@@ -14,14 +14,17 @@ final class JournalFrame {
     /** Changes are recorded in blocks of 32 bytes. */
     static final int BLOCK_SHIFT = 5;
 
-    private static final int CAPACITY = 16 << 10;
+    /** The offset and the length of a range. */
+    private static final int RANGE_HEAD_BYTES = 12;
 
     private JournalFrame() {
     }
 
     /** Copies the blocks named by {@code dirty} from {@code slices}. */
     static ByteWriter of(byte[][] slices, BitSet dirty) {
-        ByteWriter payload = new ByteWriter(CAPACITY).i32(slices.length).i32(0);
+        // At worst, each block is a range of its own.
+        int bytesMax = BYTES_MIN + dirty.cardinality() * (RANGE_HEAD_BYTES + (1 << BLOCK_SHIFT));
+        ByteWriter payload = new ByteWriter(bytesMax).i32(slices.length).i32(0);
         int ranges = 0;
         int from = dirty.nextSetBit(0);
         while (from >= 0) {

@@ -30,6 +30,9 @@ public final class LogLevelNames {
 
     /** The category whose level the property sets, empty for the root; null for none, and for that of the audit log. */
     public static @Nullable String category(String name) {
+        if (!name.endsWith(".level")) {
+            return null;
+        }
         Matcher parts = NAME.matcher(ParsedName.of(name).withoutProfile());
         if (!parts.matches()) {
             return null;

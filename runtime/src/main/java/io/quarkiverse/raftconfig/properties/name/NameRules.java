@@ -52,6 +52,9 @@ public final class NameRules {
             "quarkus.oidc.*", "quarkus.tls.*", "quarkus.datasource.*", "QuarkusSecurityRolesAllowedConfigSource.*"),
             SecuritySettings.REST_CLIENTS.stream()).toList());
 
+    /** The size at which {@link #secretVerdicts} is cleared. More names than an import usually has. */
+    private static final int VERDICTS_MAX = 20_000;
+
     /** With {@link #PROTECTED} and {@link #SECRET}. */
     public static final NameRules DEFAULTS = new NameRules(null, SECRET);
 
@@ -69,6 +72,8 @@ public final class NameRules {
     private final DeclaredNames declared;
     /** By bare name, the setting that refers to it. */
     private final Map<String, String> references = new ConcurrentHashMap<>();
+    /** The results of {@link #isSecret(String)}, which never change. A write asks about each of its names ten times. */
+    private final Map<String, Boolean> secretVerdicts = new ConcurrentHashMap<>();
 
     public static Predicate<String> matching(List<String> globs) {
         return anyOf(globs(globs));
@@ -219,7 +224,8 @@ public final class NameRules {
 
     /** All names of the setting of {@link StorableSettings} that is called {@code name}; empty if there is none. */
     public List<String> namesOfSetting(String name) {
-        return reachedBy(name).stream().filter(it -> it.contains(name)).flatMap(List::stream).toList();
+        List<List<String>> reached = reachedBy(name);
+        return reached.isEmpty() ? List.of() : reached.stream().filter(it -> it.contains(name)).flatMap(List::stream).toList();
     }
 
     private boolean isListed(NameListMatcher listed, String name) {
@@ -314,7 +320,18 @@ public final class NameRules {
 
     /** Whether only the application may read the value. */
     public boolean isSecret(String name) {
-        return declared.secret().test(name) || isSecretByName(name);
+        Boolean isSecret = secretVerdicts.get(name);
+        if (isSecret == null) {
+            isSecret = declared.secret().test(name) || isSecretByName(name);
+            if (secretVerdicts.size() >= VERDICTS_MAX) {
+                secretVerdicts.clear();
+            }
+            // A request may have an invalid name of any length.
+            if (name.length() <= PropertyName.BYTES_MAX) {
+                secretVerdicts.put(name, isSecret);
+            }
+        }
+        return isSecret;
     }
 
     /** As {@link #isSecret(String)}, but a URL with a password is secret too, and a feature flag is not. */
@@ -347,9 +364,14 @@ public final class NameRules {
                         && (secretNames != SECRET || !declared.plain().test(name)));
     }
 
+    /** Whether the new values of some names must be tried. */
+    public boolean haveTrials() {
+        return !triedFirst.isEmpty();
+    }
+
     /** Whether a new value of {@code name} must be tried before it is written. */
     public boolean isTriedFirst(String name) {
-        return !triedFirst.isEmpty() && triedFirst.listsOf(name).anyMatch(it -> isListed(it, name));
+        return haveTrials() && triedFirst.listsOf(name).anyMatch(it -> isListed(it, name));
     }
 
     /** Whether a list for the application in the profile of {@code name} requires a trial. */

@@ -37,10 +37,12 @@ public final class PropertyName {
     public static final String APPLICATION_FORM = "1 to 63 characters of [A-Za-z0-9_-]";
     private static final int SHOWN_MAX = 20;
 
+    private static final List<String> STANDARD_PROFILES = List.of("prod", "dev", "test");
+
     /** Compiled when the first name is checked: a start only compares names. */
     private static final class Grammar {
         static final String WORD = "[\\w-]+";
-        static final Pattern PROFILE = Pattern.compile(WORD);
+
         static final String PLAIN = "[\\w/:@$+-]+(?: +[\\w/:@$+-]+)*+";
         static final String QUOTED = "\"(?:[ -~&&[^\"\\\\.]]|\\.(?!\\.))++\"";
         /** Of a list, or the key of a map as some libraries name it: {@code additional-properties[registry.url]}. */
@@ -63,11 +65,18 @@ public final class PropertyName {
     }
 
     public static boolean isStandardProfile(String profile) {
-        return List.of("prod", "dev", "test").contains(profile);
+        return STANDARD_PROFILES.contains(profile);
     }
 
+    /** Whether {@code text} is a word. It needs no pattern, because each step of a write asks who owns a name. */
     public static boolean isProfile(String text) {
-        return Grammar.PROFILE.matcher(text).matches();
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c > 'z' || !(Character.isLetterOrDigit(c) || c == '_' || c == '-')) {
+                return false;
+            }
+        }
+        return !text.isEmpty();
     }
 
     /** What is wrong with {@code name}, and what is allowed; null if it is valid. The text does not contain the name. */
@@ -95,8 +104,11 @@ public final class PropertyName {
 
     /** A name from a request in a form that can be logged: without control characters, and not too long. */
     public static String printable(String text) {
-        StringBuilder shown = new StringBuilder();
-        text.codePoints().limit(BYTES_MAX).forEach(c -> shown.appendCodePoint(c < ' ' || c > '~' ? '?' : c));
+        StringBuilder shown = new StringBuilder(Math.min(text.length(), BYTES_MAX));
+        for (int at = 0; at < text.length() && shown.length() < BYTES_MAX; at = text.offsetByCodePoints(at, 1)) {
+            char c = text.charAt(at);
+            shown.append(c < ' ' || c > '~' ? '?' : c);
+        }
         return shown.toString();
     }
 

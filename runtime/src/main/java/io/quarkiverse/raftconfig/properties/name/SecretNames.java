@@ -44,10 +44,12 @@ public final class SecretNames {
     private static final Set<String> LAST_KEYS = Set.of("aes", "app", "auth", "client", "consumer", "crypto", "decryption",
             "deploy", "hmac", "jwt", "keystore", "sign", "signature", "ssh", "subscription", "webhook");
     /** Endings of several words that make a name secret. */
-    private static final List<String> ENDINGS = List.of(" auth user info", " auth userinfo", " basic auth", " psk value");
+    private static final List<List<String>> ENDINGS = Stream.of("auth user info", "auth userinfo", "basic auth", "psk value")
+            .map(SecretNames::words).toList();
     /** These say where credentials come from. */
-    private static final List<String> PROVIDERS = List.of(" credentials provider", " credentials provider name",
-            " credentials provider class", " credentials source");
+    private static final List<List<String>> PROVIDERS = Stream
+            .of("credentials provider", "credentials provider name", "credentials provider class", "credentials source")
+            .map(SecretNames::words).toList();
 
     /** The first words of the switches of Quarkus, as in {@code verify-access-token}. */
     private static final Set<String> VERBS = Set.of("allow", "cache", "decrypt", "include", "require", "split", "use",
@@ -85,9 +87,14 @@ public final class SecretNames {
                 || (last > 0 && words.get(last).equals("key") && LAST_KEYS.contains(words.get(last - 1))));
     }
 
-    private static boolean endsWithOne(List<String> endings, List<String> words) {
-        String end = " " + String.join(" ", words.subList(Math.max(0, words.size() - 3), words.size()));
-        return endings.stream().anyMatch(end::endsWith);
+    private static boolean endsWithOne(List<List<String>> endings, List<String> words) {
+        for (List<String> ending : endings) {
+            int start = words.size() - ending.size();
+            if (start >= 0 && words.get(start).equals(ending.get(0)) && words.subList(start, words.size()).equals(ending)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static String withoutIndex(String name) {

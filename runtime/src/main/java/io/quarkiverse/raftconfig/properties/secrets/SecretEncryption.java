@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -197,8 +196,12 @@ public final class SecretEncryption {
     }
 
     public static boolean hasSecret(Transaction transaction, Predicate<String> secretNames) {
-        return Stream.concat(transaction.changes().stream(), transaction.otherwise().stream())
-                .anyMatch(it -> it.value() != null && secretNames.test(it.name()));
+        for (Change change : transaction.allChanges()) {
+            if (change.value() != null && secretNames.test(change.name())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The same write, in which the values of {@code secretNames} are encrypted. */

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
 
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
@@ -67,6 +68,25 @@ public sealed class ClientVisibleState permits DecryptedState {
             table = cached;
         }
         return cached;
+    }
+
+    /**
+     * Computes {@link #table} from that of an earlier state. Otherwise each write would remove the tokens of all applications
+     * again.
+     *
+     * @param history that has all revisions since {@code earlier}
+     */
+    void continueTable(ClientVisibleState earlier, History history) {
+        ConfigTable known = earlier.table;
+        if (known == null || known.properties().size() == earlier.stored.properties().size()) {
+            return;
+        }
+        TreePMap<String, Property> properties = InternalNames.persistent(known.properties());
+        for (String name : history.changedAfter(earlier.revision())) {
+            Property property = find(name);
+            properties = property == null ? properties.minus(name) : properties.plus(name, property);
+        }
+        table = new ConfigTable(revision(), properties);
     }
 
     /**

@@ -29,6 +29,18 @@ public record ConfigTable(long revision, NavigableMap<String, Property> properti
         return all.subMap(prefix, true, prefix + Character.MAX_VALUE, false);
     }
 
+    /** The properties whose names begin with one of {@code prefixes}. It allocates little if there are none, as is usual. */
+    public static List<Property> belowAny(List<String> prefixes, NavigableMap<String, Property> all) {
+        List<Property> found = new ArrayList<>();
+        for (String prefix : prefixes) {
+            String first = all.ceilingKey(prefix);
+            if (first != null && first.startsWith(prefix)) {
+                found.addAll(below(prefix, all).values());
+            }
+        }
+        return found;
+    }
+
     /**
      * The first properties whose name begins with {@code prefix}, in the order of names.
      *

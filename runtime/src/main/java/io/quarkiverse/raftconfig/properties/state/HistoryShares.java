@@ -1,11 +1,11 @@
 package io.quarkiverse.raftconfig.properties.state;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
@@ -119,8 +119,8 @@ record HistoryShares(long droppedUpTo, TreePMap<String, Share> byOwner) {
 
     /** Author and comment count for each owner. */
     private static Map<String, Long> sizesByOwner(Revision revision) {
-        Map<String, Long> sizes = revision.changes().stream()
-                .collect(Collectors.groupingBy(it -> PropertyOwners.of(it.name()), Collectors.summingLong(History::sizeBytes)));
+        Map<String, Long> sizes = new HashMap<>();
+        revision.changes().forEach(it -> sizes.merge(PropertyOwners.of(it.name()), History.sizeBytes(it), Long::sum));
         sizes.replaceAll((owner, bytes) -> bytes + History.sizeBytesOfHead(revision));
         return sizes;
     }

@@ -23,6 +23,8 @@ public final class InternalNames {
     private static final List<String> PREFIXES = List.of(Plan.AT, Plan.UNTIL, Proposal.PREFIX, StoredToken.PREFIX,
             StoredWebhook.PREFIX);
 
+    private static final List<String> PREFIXES_OF_PENDING = List.of(Plan.AT, Plan.UNTIL, Proposal.PREFIX);
+
     private InternalNames() {
     }
 
@@ -30,15 +32,19 @@ public final class InternalNames {
         return name.startsWith("%") && (Plans.isPlan(name) || Proposal.isStored(name) || isTokenOrWebhook(name));
     }
 
+    /** Whether one of {@code changes} has such a name. */
+    public static boolean areIn(List<Change> changes) {
+        for (Change change : changes) {
+            if (contain(change.name())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** These are about no property, so no rule for properties applies to them. Their names end with their application. */
     public static boolean isTokenOrWebhook(String name) {
         return StoredToken.isStored(name) || StoredWebhook.isStored(name);
-    }
-
-    /** Most states have none, and each write asks several times. So this only looks for the sign with which they begin. */
-    static boolean mayBeIn(NavigableMap<String, Property> properties) {
-        String first = properties.ceilingKey("%");
-        return first != null && first.startsWith("%");
     }
 
     /** The property that a plan or a proposal with this name is about; {@code name} itself if it is an ordinary one. */
@@ -54,25 +60,23 @@ public final class InternalNames {
 
     /** Those of {@code properties} that have such a name. */
     static Stream<Property> in(NavigableMap<String, Property> properties) {
-        return PREFIXES.stream().flatMap(it -> ConfigTable.below(it, properties).values().stream())
-                .filter(it -> contain(it.name()));
+        return ConfigTable.belowAny(PREFIXES, properties).stream().filter(it -> contain(it.name()));
     }
 
     /** The properties for which an encrypted value is planned or proposed. */
     static Set<String> withEncryptedValues(NavigableMap<String, Property> properties) {
-        return !mayBeIn(properties) ? Set.of()
-                : Stream.of(Plan.AT, Plan.UNTIL, Proposal.PREFIX)
-                        .flatMap(it -> ConfigTable.below(it, properties).values().stream())
-                        .filter(it -> EncryptedValue.isEncrypted(it.value())).map(it -> propertyOf(it.name()))
+        List<Property> pending = ConfigTable.belowAny(PREFIXES_OF_PENDING, properties);
+        return pending.isEmpty() ? Set.of()
+                : pending.stream().filter(it -> EncryptedValue.isEncrypted(it.value())).map(it -> propertyOf(it.name()))
                         .collect(Collectors.toSet());
     }
 
     static ConfigTable without(long revision, TreePMap<String, Property> properties) {
-        if (!mayBeIn(properties)) {
-            return new ConfigTable(revision, properties);
+        TreePMap<String, Property> visible = properties;
+        for (Property property : ConfigTable.belowAny(PREFIXES, properties)) {
+            visible = contain(property.name()) ? visible.minus(property.name()) : visible;
         }
-        List<String> internal = in(properties).map(Property::name).toList();
-        return new ConfigTable(revision, internal.isEmpty() ? properties : properties.minusAll(internal));
+        return new ConfigTable(revision, visible);
     }
 
     /** A copy only of a part of a state. */

@@ -147,8 +147,11 @@ record Plan(String stored, String value, PlannedChange change, PlannedTime due, 
 
     /** The name under which the state stores what a command calls {@code name}: its duration begins. Part of the format. */
     static String begun(String name, Clocks now) {
+        if (!isOfState(name)) {
+            return name;
+        }
         Matcher parts = STORED.matcher(name);
-        if (!isOfState(name) || !parts.matches() || !parts.group(2).endsWith(PlannedTime.DURATION_END)) {
+        if (!parts.matches() || !parts.group(2).endsWith(PlannedTime.DURATION_END)) {
             return name;
         }
         return name.substring(0, parts.start(2)) + PlannedTime.parse(parts.group(2)).begun(now).text()

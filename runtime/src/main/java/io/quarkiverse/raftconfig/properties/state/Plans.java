@@ -62,7 +62,7 @@ public final class Plans {
     }
 
     static List<PlannedChange> of(PublishedState state, Set<String> names) {
-        return plansOf(state, names::contains).map(Plan::change).toList();
+        return areIn(state) ? plansOf(state, names::contains).map(Plan::change).toList() : List.of();
     }
 
     /** The property {@code name} and the one that stores its plan, as far as they exist. */
@@ -208,7 +208,7 @@ public final class Plans {
      * Part of the format.
      */
     static void cancelEarlier(RevisionBuilder builder) {
-        List<Property> plans = below(Plan.PREFIXES_OF_STATE, builder.table().byName());
+        List<Property> plans = ConfigTable.belowAny(Plan.PREFIXES_OF_STATE, builder.table().byName());
         if (plans.isEmpty()) {
             return;
         }
@@ -277,7 +277,12 @@ public final class Plans {
     }
 
     private static @Nullable Plan plan(PublishedState state, String name) {
-        return plansOf(state, name::equals).min(Comparator.comparing(it -> it.change().at())).orElse(null);
+        return areIn(state) ? plansOf(state, name::equals).min(Comparator.comparing(it -> it.change().at())).orElse(null)
+                : null;
+    }
+
+    private static boolean areIn(PublishedState state) {
+        return !ConfigTable.belowAny(Plan.PREFIXES, state.properties()).isEmpty();
     }
 
     private static Stream<Plan> plansOf(PublishedState state, Predicate<String> names) {
@@ -300,11 +305,6 @@ public final class Plans {
     }
 
     private static Stream<Property> stored(NavigableMap<String, Property> properties) {
-        return below(Plan.PREFIXES, properties).stream();
-    }
-
-    private static List<Property> below(List<String> prefixes, NavigableMap<String, Property> properties) {
-        return !InternalNames.mayBeIn(properties) ? List.of()
-                : prefixes.stream().flatMap(it -> ConfigTable.below(it, properties).values().stream()).toList();
+        return ConfigTable.belowAny(Plan.PREFIXES, properties).stream();
     }
 }

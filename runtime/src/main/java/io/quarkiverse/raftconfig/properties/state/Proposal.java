@@ -112,8 +112,11 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
 
     /** The name of the property that {@code name} proposes to change; {@code name} itself if it stores no proposal. */
     public static String nameOf(String name) {
+        if (!name.startsWith(PREFIX)) {
+            return name;
+        }
         Matcher parts = STORED.matcher(name);
-        return name.startsWith(PREFIX) && parts.matches() ? Plan.nameIn(parts) : name;
+        return parts.matches() ? Plan.nameIn(parts) : name;
     }
 
     /** What rules must check instead of {@code change}: the value of a stored removal only marks it. */

@@ -6,7 +6,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -284,7 +283,7 @@ public final class PublishedState {
         };
         return stored -> {
             String name = InternalNames.propertyOf(stored);
-            return standingFor(name).anyMatch(isEncrypted) && !secretMarks.isRevealed(name);
+            return canReplace(name, isEncrypted) && !secretMarks.isRevealed(name);
         };
     }
 
@@ -300,16 +299,18 @@ public final class PublishedState {
                 && !secretMarks.isRevealed(name);
     }
 
-    /** {@code name}, and the other names whose value it can replace. */
-    private static Stream<String> standingFor(String name) {
+    /** Whether {@code names} has {@code name}, or another name whose value it can replace. */
+    private static boolean canReplace(String name, Predicate<String> names) {
         ParsedName parsed = ParsedName.of(name);
         String plain = parsed.withoutProfile();
-        Stream<String> byProfile = parsed.profile() == null ? Stream.of(name)
-                : Stream.of(name, ParsedName.withProfile("prod", plain), plain);
-        return byProfile.flatMap(it -> {
-            String list = ParsedName.of(it).list();
-            return list == null ? Stream.of(it, it + "[0]") : Stream.of(it, list, list + "[0]");
-        });
+        return hasFormOf(name, names) || (parsed.profile() != null
+                && (hasFormOf(ParsedName.withProfile("prod", plain), names) || hasFormOf(plain, names)));
+    }
+
+    /** A list can be written as a whole, or by element. */
+    private static boolean hasFormOf(String name, Predicate<String> names) {
+        String list = ParsedName.of(name).list();
+        return names.test(name) || (list == null ? names.test(name + "[0]") : names.test(list) || names.test(list + "[0]"));
     }
 
     /** The same state with other properties and history, for instance with secrets in clear text. */

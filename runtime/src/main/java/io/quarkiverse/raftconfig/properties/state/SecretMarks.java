@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 import io.quarkiverse.raftconfig.Property;
@@ -47,7 +48,11 @@ public record SecretMarks(TreePMap<String, Boolean> byKey, TreePMap<String, Inte
     static SecretMarks foundIn(PublishedState state) {
         Stream<Property> earlier = state.history().newestFirst().stream().flatMap(it -> it.changes().stream())
                 .map(PropertyChange::before).filter(Objects::nonNull);
-        return NONE.marking(Stream.concat(state.properties().values().stream(), earlier));
+        SecretMarks marks = NONE;
+        for (Property property : Stream.concat(state.properties().values().stream(), earlier).toList()) {
+            marks = marks.marking(property);
+        }
+        return marks;
     }
 
     SecretMarks stored() {
@@ -56,25 +61,26 @@ public record SecretMarks(TreePMap<String, Boolean> byKey, TreePMap<String, Inte
 
     /** After a revision with these changes. */
     SecretMarks after(List<PropertyChange> changes) {
-        return marking(changes.stream().map(PropertyChange::after).filter(Objects::nonNull));
+        SecretMarks marks = this;
+        for (PropertyChange change : changes) {
+            marks = marks.marking(change.after());
+        }
+        return marks;
     }
 
     /** After a write with {@code secret=false} has stored these properties. */
     SecretMarks revealing(Stream<Property> written) {
-        return with(written.filter(it -> !EncryptedValue.isEncrypted(it.value())), false);
-    }
-
-    private SecretMarks marking(Stream<Property> properties) {
-        return with(properties.filter(it -> EncryptedValue.isEncrypted(it.value()) && !StoredWebhook.isStored(it.name())),
-                true);
-    }
-
-    private SecretMarks with(Stream<Property> properties, boolean isSecret) {
         SecretMarks marks = this;
-        for (Property property : properties.toList()) {
-            marks = marks.with(InternalNames.propertyOf(property.name()), isSecret);
+        for (Property property : written.filter(it -> !EncryptedValue.isEncrypted(it.value())).toList()) {
+            marks = marks.with(InternalNames.propertyOf(property.name()), false);
         }
         return marks;
+    }
+
+    private SecretMarks marking(@Nullable Property property) {
+        return property != null && EncryptedValue.isEncrypted(property.value()) && !StoredWebhook.isStored(property.name())
+                ? with(InternalNames.propertyOf(property.name()), true)
+                : this;
     }
 
     private SecretMarks with(String name, boolean isSecret) {

@@ -58,6 +58,9 @@ public final class StateDecrypter {
         PublishedState decrypted = follows ? after(last, stored) : whole(stored);
         DecryptedState decryptedState = new DecryptedState(decrypted,
                 decrypted == stored ? TreePMap.empty() : unreadable(last, stored, decrypted, follows));
+        if (follows) {
+            decryptedState.continueTable(last.decrypted, stored.history());
+        }
         newest = new Newest(stored, decryptedState);
         return decryptedState;
     }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * {@link UncheckedIOException}.
  */
 final class StateWriter {
+    /** Enough for a command that writes one short value. */
+    private static final int USUAL_BYTES = 256;
+
     private final OutputStream out;
 
     StateWriter(OutputStream out) {
@@ -24,7 +27,7 @@ final class StateWriter {
     }
 
     static byte[] toBytes(Consumer<StateWriter> content) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(USUAL_BYTES);
         content.accept(new StateWriter(bytes));
         return bytes.toByteArray();
     }

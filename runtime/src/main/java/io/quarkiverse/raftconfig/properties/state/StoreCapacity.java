@@ -84,18 +84,21 @@ public final class StoreCapacity {
         }
         // From the first part of a restore on: what can't be ended is not begun.
         Claim claim = command instanceof RestorePart part ? new Claim(part.properties, part.stateBytes)
-                : growth(command, state);
+                : growth(ways(command, state), command, state);
         if (claim.properties > 0 && state.properties().size() + claimedProperties + claim.properties > limits.properties()) {
             return full("at most " + limits.properties() + " properties", "limits.properties");
         } else if (claim.bytes > 0 && state.sizeBytes() + claimedBytes + claim.bytes > limits.bytes()) {
             return full("at most " + limits.bytes() + " bytes", "limits.state-size");
         }
-        return claim.byApplication.entrySet().stream()
-                .filter(it -> sizeBytes(it.getKey(), state) + claimedByApplication.getOrDefault(it.getKey(), 0L)
-                        + it.getValue() > limits.applicationBytes())
-                .map(it -> full("at most " + limits.applicationBytes() + " bytes for the application " + it.getKey(),
-                        "limits.application-size"))
-                .findFirst().orElse(null);
+        for (var growth : claim.byApplication.entrySet()) {
+            String application = growth.getKey();
+            if (sizeBytes(application, state) + claimedByApplication.getOrDefault(application, 0L) + growth.getValue() > limits
+                    .applicationBytes()) {
+                return full("at most " + limits.applicationBytes() + " bytes for the application " + application,
+                        "limits.application-size");
+            }
+        }
+        return null;
     }
 
     /** What counts towards {@link StoreLimits#applicationBytes}. */
@@ -116,13 +119,13 @@ public final class StoreCapacity {
         if (command instanceof SessionCommand sessionCommand) {
             return claim(sessionCommand.write(), state);
         }
-        Claim claim = growth(command, state);
+        List<Map<String, Long>> ways = ways(command, state);
+        Claim claim = command instanceof RestorePart part && part.isLast() ? new Claim(part.properties, part.stateBytes)
+                : growth(ways, command, state);
         claimedProperties += claim.properties;
         claimedBytes += claim.bytes;
         claim.byApplication.forEach((application, bytes) -> claimedByApplication.merge(application, bytes, Long::sum));
-        if (command instanceof StampedCommand stamped) {
-            ways(stamped, state).forEach(way -> claimNames(way, claim));
-        }
+        ways.forEach(way -> claimNames(way, claim));
         return claim;
     }
 
@@ -163,15 +166,16 @@ public final class StoreCapacity {
         });
     }
 
-    private Claim growth(Command command, PublishedState state) {
-        if (command instanceof StampedCommand stamped) {
-            return ways(stamped, state).stream().map(way -> growth(way, stamped, state)).reduce(Claim.NONE, Claim::larger);
+    private Claim growth(List<Map<String, Long>> ways, Command command, PublishedState state) {
+        Claim largest = Claim.NONE;
+        for (Map<String, Long> way : ways) {
+            Claim ofWay = growth(way, command, state);
+            largest = ways.size() == 1 ? ofWay : Claim.larger(largest, ofWay);
         }
-        return command instanceof RestorePart part && part.isLast() ? new Claim(part.properties, part.stateBytes)
-                : Claim.NONE;
+        return largest;
     }
 
-    private Claim growth(Map<String, Long> way, StampedCommand command, PublishedState state) {
+    private Claim growth(Map<String, Long> way, Command command, PublishedState state) {
         long properties = 0;
         long bytes = 0;
         Map<String, Long> byApplication = new HashMap<>();
@@ -201,11 +205,14 @@ public final class StoreCapacity {
     /**
      * The ways in which {@code command} may end: by name, the bytes of each property that it may change; 0 if it is removed.
      */
-    private List<Map<String, Long>> ways(StampedCommand command, PublishedState state) {
+    private List<Map<String, Long>> ways(Command command, PublishedState state) {
         if (command instanceof Transaction transaction) {
-            return List.of(way(transaction, transaction.changes()), way(transaction, transaction.otherwise()));
+            Map<String, Long> way = way(transaction, transaction.changes());
+            return transaction.otherwise().isEmpty() ? List.of(way) : List.of(way, way(transaction, transaction.otherwise()));
         } else if (command instanceof Rollback rollback) {
             return ways(rollback, state);
+        } else if (command instanceof RestorePart) {
+            return List.of();
         }
         throw new AssertionError("unhandled command: " + command);
     }

@@ -43,6 +43,9 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
     }
 
     private static void requireNamesOnce(List<Change> changes) {
+        if (changes.size() < 2) {
+            return;
+        }
         Set<String> names = new HashSet<>();
         for (Change change : changes) {
             if (!names.add(change.name())) {
@@ -106,6 +109,11 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
                 otherwise);
     }
 
+    /** The changes of both branches. */
+    public List<Change> allChanges() {
+        return otherwise.isEmpty() ? changes : Stream.concat(changes.stream(), otherwise.stream()).toList();
+    }
+
     /** The names in both branches that get an encrypted value. */
     public Stream<String> encryptedNames() {
         return namesWithValues(true);
@@ -117,8 +125,8 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
     }
 
     private Stream<String> namesWithValues(boolean areEncrypted) {
-        return Stream.concat(changes.stream(), otherwise.stream())
-                .filter(it -> it.value() != null && EncryptedValue.isEncrypted(it.value()) == areEncrypted).map(Change::name);
+        return allChanges().stream().filter(it -> it.value() != null && EncryptedValue.isEncrypted(it.value()) == areEncrypted)
+                .map(Change::name);
     }
 
     /** The changes to apply if the compares hold, or if they do not. */

@@ -52,7 +52,16 @@ public final class TransactionCodec {
     }
 
     static int utf8Length(@Nullable String string) {
-        return string == null ? 0 : string.getBytes(StandardCharsets.UTF_8).length;
+        if (string == null) {
+            return 0;
+        }
+        // Most texts are ASCII, and need no copy to be measured.
+        for (int i = 0; i < string.length(); i++) {
+            if (string.charAt(i) > 0x7F) {
+                return string.getBytes(StandardCharsets.UTF_8).length;
+            }
+        }
+        return string.length();
     }
 
     static int version(Stamp stamp) {

@@ -1,9 +1,10 @@
 package io.quarkiverse.raftconfig.runtime.answer;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -58,9 +59,12 @@ public record LocalValueChecks(Schema schema, PropertyUsageAnalyzer usageAnalyze
 
     @Override
     public List<CodedReason> likelyMistakes(String name, String value) {
-        return isOfAnotherApplication(name) ? List.of()
-                : Stream.concat(Stream.of(name), nextStart.propertiesTaking(name, value).stream())
-                        .flatMap(it -> values.problemsOfBooleans(it, value).stream()).distinct().toList();
+        if (isOfAnotherApplication(name)) {
+            return List.of();
+        }
+        Set<CodedReason> problems = new LinkedHashSet<>(values.problemsOfBooleans(name, value));
+        nextStart.propertiesTaking(name, value).forEach(it -> problems.addAll(values.problemsOfBooleans(it, value)));
+        return List.copyOf(problems);
     }
 
     @Override

@@ -1,10 +1,13 @@
 package io.quarkiverse.raftconfig.runtime.schema;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 import jakarta.validation.Validator;
 
@@ -90,7 +93,7 @@ public final class DeclaredValueValidator {
      * hidden from this application.
      */
     public List<CodedReason> problemsWhereDeclared(String name, String value) {
-        return schema.declarationsOf(name).stream().flatMap(it -> problems(it, value, asRead).stream()).distinct().toList();
+        return problems(name, value, place -> true, asRead);
     }
 
     /**
@@ -98,8 +101,18 @@ public final class DeclaredValueValidator {
      * a problem too. The application can read such a word, so this is only for values that the store has not accepted before.
      */
     public List<CodedReason> problemsOfBooleans(String name, String value) {
-        return schema.declarationsOf(name).stream().filter(it -> it.type().hasBoolean())
-                .flatMap(it -> problems(it, value, withStrictBooleans).stream()).distinct().toList();
+        return problems(name, value, place -> place.type().hasBoolean(), withStrictBooleans);
+    }
+
+    private List<CodedReason> problems(String name, String value, Predicate<PropertyDeclaration> isChecked,
+            CachedConverters converters) {
+        Set<CodedReason> problems = new LinkedHashSet<>();
+        for (PropertyDeclaration place : schema.declarationsOf(name)) {
+            if (isChecked.test(place)) {
+                problems.addAll(problems(place, value, converters));
+            }
+        }
+        return List.copyOf(problems);
     }
 
     /** Null if {@code value} is a valid flag, or the build has no check for flags. */

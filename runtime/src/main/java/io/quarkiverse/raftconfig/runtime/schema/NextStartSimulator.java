@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.runtime.schema;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +14,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.StorableSettings.Setting;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -95,8 +97,10 @@ public final class NextStartSimulator {
      * former name. Never blocks, so it may miss a dependency that has not been recorded yet.
      */
     public List<String> propertiesTaking(String name, String value) {
-        List<String> declared = dependents.of(ParsedName.of(name).withoutProfile()).stream().map(Schema::withoutWildcards)
-                .filter(it -> !schema.declarationsOf(it).isEmpty()).toList();
+        Set<String> properties = dependents.of(ParsedName.of(name).withoutProfile());
+        List<String> declared = properties.isEmpty() ? List.of()
+                : properties.stream().map(Schema::withoutWildcards)
+                        .filter(it -> !schema.declarationsOf(it).isEmpty()).toList();
         return declared.isEmpty() ? declared
                 : config.showing(DecryptedState.EMPTY.after(List.of(new Change(name, value, Expectation.none()))),
                         () -> declared.stream().filter(it -> value.equals(config.value(it).getValue())).toList());
@@ -120,33 +124,68 @@ public final class NextStartSimulator {
 
     private List<StartupCheck> checksFor(List<Change> changes) {
         // Log levels have a check of their own, which is much quicker than the mapping of all log settings.
-        AffectedNames affected = new AffectedNames(changes.stream().filter(it -> !LogLevelNames.isSetBy(it.name())).toList(),
-                dependents);
-        Set<String> around = new TreeSet<>();
-        affected.names().forEach(name -> {
-            around.add("");
-            around.addAll(ParsedName.of(name).beginnings());
-        });
+        List<Change> checked = new ArrayList<>(changes);
+        checked.removeIf(it -> LogLevelNames.isSetBy(it.name()));
+        AffectedNames affected = new AffectedNames(checked, dependents);
         List<StartupCheck> checks = new ArrayList<>();
+        addChecksOfDependents(affected, checks);
+        addChecksOfPlaces(affected, checks);
+        addChecksOfExtensions(affected, checks);
+        for (Change change : changes) {
+            for (Setting setting : change.value() == null ? List.<Setting> of() : settings.settingsOf(change.name())) {
+                if (setting.names().contains(change.name())) {
+                    checks.add(new AliasConflictCheck(change.name(), setting.names()));
+                }
+            }
+        }
+        return checks;
+    }
+
+    private void addChecksOfDependents(AffectedNames affected, List<StartupCheck> checks) {
+        if (affected.indirect().isEmpty() && affected.revealed().isEmpty()) {
+            return;
+        }
         Stream.concat(affected.indirect().stream(), affected.revealed().stream()).map(Schema::withoutWildcards).distinct()
                 .filter(it -> !schema.declarationsOf(it).isEmpty())
                 .forEach(it -> checks
                         .add(new DependentPropertyCheck(it, affected, dependents.inputs(it), schema, values, config)));
+    }
+
+    /** For the mappings and injection points that contain one of the names. */
+    private void addChecksOfPlaces(AffectedNames affected, List<StartupCheck> checks) {
+        Set<String> around = new TreeSet<>();
+        for (String name : affected.names()) {
+            around.add("");
+            ParsedName.of(name).segments().forEach(segment -> around.add(segment.upToHere()));
+        }
         among(groupsByPrefix, around).forEach(it -> checks.add(new MappingCheck(it, affected, schema, config, validator)));
-        among(pointsByName, around).stream().filter(affected::concern)
-                .forEach(it -> checks.add(new InjectionCheck(it, affected, config)));
+        for (PropertyDeclaration point : among(pointsByName, around)) {
+            if (affected.concern(point)) {
+                checks.add(new InjectionCheck(point, affected, config));
+            }
+        }
         among(platformByPrefix, around).forEach(it -> checks.add(new PlatformMappingCheck(it, affected, dependents, config)));
-        affected.names().forEach(
-                name -> dependents.rulesOf(name)
-                        .forEach(it -> checks.add(new ExtensionValueCheck(name, it, affected, config))));
-        affected.names().stream().filter(it -> affected.isWritten(it) && schema.isOpened(it)
-                && schema.declarationsOf(it).stream().anyMatch(place -> place.mapped() && NamePattern.isWild(place.name())))
-                .forEach(it -> checks.add(new KeyQuotingCheck(it, affected, config)));
-        affected.names().stream().filter(affected::isWritten).flatMap(it -> dependents.stepsReading(it).stream()).distinct()
-                .forEach(it -> checks.add(new ExtensionStepCheck(it, affected, config)));
-        changes.stream().filter(it -> it.value() != null).map(Change::name).forEach(name -> settings.settingsOf(name).stream()
-                .filter(it -> it.names().contains(name)).forEach(it -> checks.add(new AliasConflictCheck(name, it.names()))));
-        return checks;
+    }
+
+    private void addChecksOfExtensions(AffectedNames affected, List<StartupCheck> checks) {
+        for (String name : affected.names()) {
+            dependents.rulesOf(name).forEach(it -> checks.add(new ExtensionValueCheck(name, it, affected, config)));
+        }
+        Set<PropertyDependents.RecordedStep> steps = new LinkedHashSet<>();
+        for (String name : affected.names()) {
+            if (affected.isWritten(name)) {
+                if (isOpenedKeyOfMap(name)) {
+                    checks.add(new KeyQuotingCheck(name, affected, config));
+                }
+                steps.addAll(dependents.stepsReading(name));
+            }
+        }
+        steps.forEach(it -> checks.add(new ExtensionStepCheck(it, affected, config)));
+    }
+
+    private boolean isOpenedKeyOfMap(String name) {
+        return schema.isOpened(name)
+                && schema.declarationsOf(name).stream().anyMatch(place -> place.mapped() && NamePattern.isWild(place.name()));
     }
 
     private static <T> List<T> among(Map<String, List<T>> all, Set<String> keys) {

@@ -200,7 +200,8 @@ public final class PropertyDependents {
 
     /** The owners of the {@link #stepsReading}, for people. */
     public List<String> extensionsReading(String name) {
-        return stepsReading(name).stream().map(it -> it.step().owner()).toList();
+        List<RecordedStep> reading = stepsReading(name);
+        return reading.isEmpty() ? List.of() : reading.stream().map(it -> it.step().owner()).toList();
     }
 
     /** @param name without a profile */

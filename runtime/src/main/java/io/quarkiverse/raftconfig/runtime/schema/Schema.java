@@ -90,6 +90,7 @@ public final class Schema {
                 byName.computeIfAbsent(declaration.name(), it -> new ArrayList<>()).add(declaration);
             }
         }
+        byName.replaceAll((name, places) -> List.copyOf(places));
         this.declaresSettings = hasSettings;
     }
 
@@ -131,6 +132,9 @@ public final class Schema {
     /** @param name with or without a profile in front; or as it is declared, with wildcards */
     public List<PropertyDeclaration> declarationsOf(String name) {
         String plain = ParsedName.of(name).withoutProfile();
+        if (wild.isEmpty() && !opensSettings) {
+            return byName.getOrDefault(plain, List.of());
+        }
         List<PropertyDeclaration> found = new ArrayList<>(byName.getOrDefault(plain, List.of()));
         ParsedName parsed = ParsedName.of(plain);
         for (Wild it : wild) {
@@ -181,7 +185,8 @@ public final class Schema {
         if (name.startsWith("quarkus.")) {
             return ownPrefixes.stream().noneMatch(prefix -> ParsedName.isBelow(prefix, name));
         }
-        return libraries.stream().anyMatch(start -> name.regionMatches(true, 0, start, 0, start.length()));
+        return !libraries.isEmpty()
+                && libraries.stream().anyMatch(start -> name.regionMatches(true, 0, start, 0, start.length()));
     }
 
     /** {@code quarkus.http} for {@code quarkus.http.port}. */

@@ -132,8 +132,9 @@ public record CollectionSyntax(Predicate<String> maps, Predicate<String> mapsOfE
         }
         List<Segment> segments = parsed.segments();
         for (Segment key : segments.subList(1, segments.size())) {
-            if (!key.isInBrackets() && isWanted.test(key.before()) && maps.test(key.before())) {
-                wholes.add(key.before());
+            String map = key.isInBrackets() ? null : key.before();
+            if (map != null && isWanted.test(map) && maps.test(map)) {
+                wholes.add(map);
             }
         }
         return wholes;

@@ -36,8 +36,12 @@ public final class LogLevels implements LiveComponent {
 
     private final SmallRyeConfig config;
     private final RaftConfigSource source;
+    /** Of the stored settings of logging that the application reads. */
+    private final List<String> prefixes;
     private final LogHandlerLevelUpdater handlers = new LogHandlerLevelUpdater(this::value);
     private Set<String> replicated = Set.of();
+    /** Whether the last state had a setting of logging for this application. */
+    private boolean hadSettings;
     private boolean isFirst = true;
 
     /**
@@ -47,16 +51,19 @@ public final class LogLevels implements LiveComponent {
     public LogLevels(SmallRyeConfig config, RaftConfigSource source) {
         this.config = config;
         this.source = source;
+        this.prefixes = Stream.concat(Stream.of(""), source.profiles(config).stream().map(it -> ParsedName.withProfile(it, "")))
+                .map(profile -> profile + "quarkus.log.").toList();
     }
 
     /** @param state that the configuration has taken up */
     @Override
     public synchronized CompletableFuture<Void> update(StateWithTrial state) {
+        List<Property> settings = ConfigTable.belowAny(prefixes, state.properties());
+        if (settings.isEmpty() && !hadSettings && !isFirst) {
+            return CompletableFuture.completedFuture(null);
+        }
         Set<String> now = new TreeSet<>();
-        Stream.concat(Stream.of(""), source.profiles(config).stream().map(profile -> ParsedName.withProfile(profile, "")))
-                .flatMap(profile -> new ConfigTable(state.revision(), state.properties())
-                        .below(profile + "quarkus.log.").properties().values().stream())
-                .flatMap(it -> Stream.ofNullable(LogLevelNames.category(it.name()))).forEach(now::add);
+        settings.stream().flatMap(it -> Stream.ofNullable(LogLevelNames.category(it.name()))).forEach(now::add);
         Set<String> changed = new TreeSet<>(replicated);
         changed.addAll(now);
         if (isFirst || !changed.isEmpty()) {
@@ -67,6 +74,7 @@ public final class LogLevels implements LiveComponent {
         }
         handlers.update();
         replicated = now;
+        hadSettings = !settings.isEmpty();
         isFirst = false;
         return CompletableFuture.completedFuture(null);
     }

@@ -114,7 +114,7 @@ public final class OwnProperties {
     /** The own property that hides the shared one called {@code name}, although it has another name; null if there is none. */
     @Nullable
     Property inFrontOf(String name, ApplicationState state) {
-        String plain = name.startsWith(prefix) ? null : plainIfActive(name);
+        String plain = name.startsWith(prefix) || !areIn(state) ? null : plainIfActive(name);
         if (plain == null) {
             return null;
         }

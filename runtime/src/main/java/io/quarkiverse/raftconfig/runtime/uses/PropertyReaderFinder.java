@@ -95,6 +95,10 @@ public final class PropertyReaderFinder {
             return List.of(ASKING);
         }
         List<PropertyDeclaration> declared = schema.declarationsOf(name);
+        if (declared.isEmpty()) {
+            return withKeptValues(name, declared,
+                    isReadOften(name) ? List.of(ASKING) : classifyReads(name, declared, declared));
+        }
         List<PropertyDeclaration> inCode = declared.stream().filter(it -> !it.isExpression()).toList();
         // Such places read the configuration at each use, so only the reads show what happens to the value.
         boolean isOnlyLookedUp = inCode.stream().allMatch(it -> it.has(DeclarationTrait.LOOKED_UP));
@@ -163,7 +167,11 @@ public final class PropertyReaderFinder {
         if (read != null && others.stream().noneMatch(PropertyReader::keepsValue) && isReadACopy(name, inCode)) {
             found.add(new MayKeep(name, read));
         }
-        keptByCall.stream().filter(it -> it.names().test(name)).forEach(it -> found.add(new MayKeep(name, it)));
+        for (KeptValues kept : keptByCall) {
+            if (kept.names().test(name)) {
+                found.add(new MayKeep(name, kept));
+            }
+        }
         return found;
     }
 

@@ -35,8 +35,8 @@ public final class PropertyUsageAnalyzer {
     private final NameRules names;
     private final List<String> profiles;
 
-    /** Without declared names, and without those of Quarkus. */
-    private volatile List<String> readAtStart = List.of();
+    /** The declared names, and those that the application has read at its start, except those of Quarkus. */
+    private volatile List<String> knownNames;
 
     /** @param profiles that are active */
     public PropertyUsageAnalyzer(Schema schema, ConfigReadTracker tracker, PropertyDependents dependents,
@@ -49,6 +49,7 @@ public final class PropertyUsageAnalyzer {
         this.readers = readers;
         this.names = names;
         this.profiles = List.copyOf(profiles);
+        this.knownNames = declaredNames().toList();
         dependents.onFound(this::restrictInputs);
     }
 
@@ -64,10 +65,16 @@ public final class PropertyUsageAnalyzer {
             }
         };
         dependents.startHasEnded();
-        readAtStart = tracker.names().stream().filter(it -> !it.startsWith("quarkus.") && !it.startsWith("smallrye."))
-                .filter(it -> schema.declarationsOf(it).isEmpty()).toList();
+        Stream<String> readAtStart = tracker.names().stream()
+                .filter(it -> !it.startsWith("quarkus.") && !it.startsWith("smallrye."))
+                .filter(it -> schema.declarationsOf(it).isEmpty());
+        knownNames = Stream.concat(declaredNames(), readAtStart).toList();
         tracker.startHasEnded(soon);
         soon.run();
+    }
+
+    private Stream<String> declaredNames() {
+        return schema.declarations().stream().map(PropertyDeclaration::name).distinct();
     }
 
     /**
@@ -181,12 +188,9 @@ public final class PropertyUsageAnalyzer {
      * null if there is none. Names that it reads later may contain data of its users.
      */
     public @Nullable String nearest(String name) {
-        ParsedName parsed = ParsedName.of(name);
-        String plain = parsed.withoutProfile();
-        String nearest = !ignoredBy(name).isEmpty() ? null
-                : NameSimilarity.nearest(plain,
-                        Stream.concat(schema.declarations().stream().map(PropertyDeclaration::name), readAtStart.stream()),
-                        names::canBeStored);
-        return nearest == null ? null : name.substring(0, name.length() - plain.length()) + nearest;
+        String plain = ParsedName.of(name).withoutProfile();
+        String nearest = NameSimilarity.nearest(plain, knownNames.stream(), names::canBeStored);
+        return nearest == null || !ignoredBy(name).isEmpty() ? null
+                : name.substring(0, name.length() - plain.length()) + nearest;
     }
 }

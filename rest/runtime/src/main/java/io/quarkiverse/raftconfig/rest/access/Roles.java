@@ -37,7 +37,7 @@ public record Roles(List<String> readers, List<String> writers, List<String> adm
         Predicate<Collection<String>> any = roles -> roles.stream().anyMatch(role -> role.equals(ANY) || has.test(role));
         boolean approves = approvers == null || any.test(approvers);
         if (any.test(admins)) {
-            return Rights.ofAdmin(approves);
+            return approves ? Rights.ALL : Rights.ofAdmin(false);
         }
         List<String> writable = any.test(writers) ? List.of("") : prefixes(writersBelow, any);
         List<String> readable = new ArrayList<>(any.test(readers) ? List.of("") : prefixes(readersBelow, any));

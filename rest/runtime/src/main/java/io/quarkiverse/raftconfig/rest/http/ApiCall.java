@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.rest.http;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -29,6 +30,8 @@ public final class ApiCall {
     private static final Pattern LIMIT = Pattern.compile("[1-9][0-9]{0,2}|1000");
 
     private final UriInfo uri;
+    /** Quarkus REST copies the parameters each time that it is asked for them. */
+    private final Map<String, List<String>> query;
     private final HttpHeaders headers;
     private final RoutingContext context;
     private final byte @Nullable [] sent;
@@ -39,6 +42,7 @@ public final class ApiCall {
     /** @param sent the body that Quarkus REST has read; null if there is none, or {@code RequestBodyReader} has read it */
     public ApiCall(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent, TimeLimits limits) {
         this.uri = uri;
+        this.query = uri.getQueryParameters();
         this.headers = headers;
         this.context = context;
         this.sent = sent;
@@ -96,7 +100,7 @@ public final class ApiCall {
 
     /** A parameter of the query; null if missing. */
     public @Nullable String get(String name) {
-        List<String> values = uri.getQueryParameters().get(name);
+        List<String> values = query.get(name);
         if (known.add(name) && values != null && values.size() > 1) {
             checks.addViolation(name, "must be given once");
         }
@@ -181,7 +185,7 @@ public final class ApiCall {
 
     /** @throws Problem if there are violations, or parameters that were not read */
     public void throwIfInvalid() {
-        for (String name : uri.getQueryParameters().keySet()) {
+        for (String name : query.keySet()) {
             if (!known.contains(name)) {
                 checks.addViolation(RequestChecks.printable(name), "is unknown; expected "
                         + (known.isEmpty() ? "no parameters" : "one of " + String.join(", ", known)));

@@ -81,8 +81,8 @@ record ImportedSecrets(ConfigTable now, NameRules names, Map<String, @Nullable S
      * of Spring and Jasypt themselves, but they never get secrets.
      */
     boolean isEncrypted(String name, String value) {
-        String text = value.replaceFirst("^[\"']", "");
-        return Stream.of("ENC[", "$ANSIBLE_VAULT;").anyMatch(text::startsWith)
-                || (isSecret(name) && Stream.of("ENC(", "{cipher}").anyMatch(text::startsWith));
+        String text = value.startsWith("\"") || value.startsWith("'") ? value.substring(1) : value;
+        return text.startsWith("ENC[") || text.startsWith("$ANSIBLE_VAULT;")
+                || ((text.startsWith("ENC(") || text.startsWith("{cipher}")) && isSecret(name));
     }
 }

@@ -105,14 +105,14 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
         /**
          * Adds the usage by the application on this node. If that does not use the name, adds the soonest usage by another.
          *
-         * @param winner as in {@code UsageReporter.of}
+         * @param winner as in {@code UsageReporter.of}. Not called for a name of another application
          */
-        public void add(ObjectNode view, String name, OverrideResolver.@Nullable Winner winner) {
+        public void add(ObjectNode view, String name, Supplier<OverrideResolver.@Nullable Winner> winner) {
             SortedMap<ApplicationBuild, PropertyUsage> all = new TreeMap<>();
             checkResults.propertyResults(name)
                     .forEach((other, propertyResult) -> all.put(other, onAllInstances(other, name, propertyResult.usage())));
             PropertyUsage here = values.isOfAnotherApplication(name) ? PropertyUsage.UNUSED
-                    : onAllInstances(build, name, usageReporter.of(name, this::after, winner));
+                    : onAllInstances(build, name, usageReporter.of(name, this::after, winner.get()));
             PropertyUsage elsewhere = all.values().stream().min(SOONEST).orElse(here);
             if (usageReporter.usageAnalyzer().isOfInactiveProfile(name)) {
                 EffectViews.add(view, elsewhere, all.isEmpty() && checkResults.withProfileOf(name).isEmpty());

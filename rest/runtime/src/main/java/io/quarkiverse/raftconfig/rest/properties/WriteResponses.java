@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -7,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
@@ -116,14 +117,8 @@ public final class WriteResponses {
     private ObjectNode result(WriteRequest request, Outcome.Result result, long revision, EffectViews.OfWrite write) {
         Property property = result.property();
         ClientVisibleState state = node.state().visible();
-        OverrideResolver.Winner winner = null;
-        if (property != null && request.isDryRun()) {
-            winner = write.winner(property);
-        } else if (property != null && property.equals(state.find(property.name()))
-                && overrideResolver.reaches(property.revision())) {
-            // If another write has followed, the configuration of this node does not have this property.
-            winner = overrideResolver.winner(property, ParsedName.of(property.name()).withoutProfile());
-        }
+        Supplier<OverrideResolver.@Nullable Winner> winner = () -> property == null ? null
+                : request.isDryRun() ? write.winner(property) : winnerNow(property, state);
         ObjectNode view = withEffect(property == null ? PropertyViews.removal(result.name(), revision, result.existed())
                 : PropertyViews.property(property, names), result.name(), write, winner);
         if (property != null) {
@@ -136,6 +131,13 @@ public final class WriteResponses {
         return view;
     }
 
+    /** Null if another write has followed: then the configuration of this node does not have this property. */
+    private OverrideResolver.@Nullable Winner winnerNow(Property property, ClientVisibleState state) {
+        return property.equals(state.find(property.name())) && overrideResolver.reaches(property.revision())
+                ? overrideResolver.winner(property, ParsedName.of(property.name()).withoutProfile())
+                : null;
+    }
+
     public void addChanges(WriteRequest request, ObjectNode view, Collection<PropertyChange> changes,
             CombinedCheckResults checkResults) {
         EffectViews.OfWrite write = effectsOf(changes, checkResults);
@@ -143,7 +145,7 @@ public final class WriteResponses {
         for (PropertyChange change : changes) {
             Property property = change.after();
             ObjectNode item = withEffect(PropertyViews.change(change, names), change.name(), write,
-                    property == null ? null : write.winner(property));
+                    () -> property == null ? null : write.winner(property));
             if (property != null) {
                 addNotes(request, item, property, change.before() == null, write);
             }
@@ -161,13 +163,13 @@ public final class WriteResponses {
                 && (FeatureFlags.isValue(property.value()) || view.path("effect").asText().equals("live"))) {
             write.suggestFlag(view, name, isNew, request.caller().rights());
         }
-        overridden.add(view, name, write::after,
-                Stream.concat(Stream.of(build), write.buildsWithProfileOf(name).stream()).toList(),
-                request.caller().rights());
+        List<ApplicationBuild> running = new ArrayList<>(write.buildsWithProfileOf(name));
+        running.add(0, build);
+        overridden.add(view, name, write::after, running, request.caller().rights());
     }
 
     private ObjectNode withEffect(ObjectNode view, String name, EffectViews.OfWrite write,
-            OverrideResolver.@Nullable Winner winner) {
+            Supplier<OverrideResolver.@Nullable Winner> winner) {
         write.add(view, name, winner);
         PropertyViews.addApproval(view, name, names);
         return validator.needsTrial(name) ? view.put("needsTrial", true) : view;

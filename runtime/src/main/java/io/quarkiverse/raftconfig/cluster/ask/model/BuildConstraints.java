@@ -59,7 +59,9 @@ public record BuildConstraints(SortedMap<String, String> held, SortedSet<Integer
     /** @param name with or without a profile */
     public List<String> placesThatHold(String name) {
         String plain = ParsedName.of(name).withoutProfile();
-        return held.entrySet().stream().filter(it -> ParsedName.isBelow(it.getKey(), plain)).map(Map.Entry::getValue).distinct()
-                .toList();
+        return held.isEmpty() ? List.of()
+                : held.entrySet().stream().filter(it -> ParsedName.isBelow(it.getKey(), plain)).map(Map.Entry::getValue)
+                        .distinct()
+                        .toList();
     }
 }

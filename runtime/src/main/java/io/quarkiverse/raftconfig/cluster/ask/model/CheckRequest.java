@@ -117,7 +117,7 @@ public record CheckRequest(Topic topic, long revision, List<Change> changes, Lis
 
     /** The names of the properties in both branches. */
     public Stream<String> names() {
-        return Stream.concat(changes.stream(), otherwise.stream()).map(Change::name)
+        return (otherwise.isEmpty() ? changes.stream() : Stream.concat(changes.stream(), otherwise.stream())).map(Change::name)
                 .filter(name -> !InternalNames.contain(name));
     }
 

@@ -51,9 +51,10 @@ public record CombinedCheckResults(List<CodedViolation> violations, List<String>
     }
 
     public CombinedCheckResults alsoUnchecked(Collection<String> applications) {
-        return new CombinedCheckResults(violations,
-                Stream.concat(unchecked.stream(), applications.stream()).distinct().sorted().toList(),
-                partlyChecked, byBuild);
+        return applications.isEmpty() ? this
+                : new CombinedCheckResults(violations,
+                        Stream.concat(unchecked.stream(), applications.stream()).distinct().sorted().toList(),
+                        partlyChecked, byBuild);
     }
 
     /** Applications that have not completed a {@code second} check of the same write count as partly checked. */
