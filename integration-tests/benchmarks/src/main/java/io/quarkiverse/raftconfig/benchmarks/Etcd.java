@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -27,12 +27,16 @@ import io.vertx.core.json.JsonObject;
 /** Three etcd processes on loopback, found on the PATH, to compare with. Writes go through etcd's JSON gateway. */
 final class Etcd implements Subject {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    /** The default of {@code --max-txn-ops}. */
+    private static final int OPERATIONS_MAX = 128;
 
     private final List<Integer> clientPorts = Ports.free(3);
     private final List<Process> processes = new ArrayList<>();
 
     private final List<Integer> peerPorts = Ports.free(3);
     private final Path directory;
+    private final Vertx vertx = Vertx.vertx();
+    private final HttpClient client = vertx.createHttpClient();
 
     private Etcd(Path directory) {
         this.directory = directory;
@@ -43,7 +47,7 @@ final class Etcd implements Subject {
     }
 
     /** @param directory for their data and logs */
-    static Subject start(Path directory) throws IOException {
+    static Etcd start(Path directory) throws IOException {
         Etcd etcd = new Etcd(directory);
         for (int node = 0; node < NODES; node++) {
             etcd.processes.add(etcd.startProcess(node));
@@ -73,9 +77,9 @@ final class Etcd implements Subject {
 
     @Override
     public int leader() {
-        return withClient(client -> Awaitility.await().atMost(TIMEOUT).ignoreExceptions()
-                .until(() -> IntStream.range(0, NODES).filter(i -> processes.get(i).isAlive() && leads(client, i)).findFirst()
-                        .orElse(-1), it -> it >= 0));
+        return Awaitility.await().atMost(TIMEOUT).ignoreExceptions()
+                .until(() -> IntStream.range(0, NODES).filter(i -> processes.get(i).isAlive() && leads(i)).findFirst()
+                        .orElse(-1), it -> it >= 0);
     }
 
     @Override
@@ -113,22 +117,29 @@ final class Etcd implements Subject {
     @Override
     public void start(int node) {
         processes.set(node, startProcess(node));
-        withClient(client -> Awaitility.await().atMost(TIMEOUT).ignoreExceptions()
-                .until(() -> !status(client, node).getString("leader", "0").equals("0"), it -> it));
+        Awaitility.await().atMost(TIMEOUT).ignoreExceptions()
+                .until(() -> !status(node).getString("leader", "0").equals("0"), it -> it);
     }
 
     @Override
     public void close() {
         processes.forEach(Process::destroyForcibly);
         processes.forEach(Etcd::awaitEnd);
+        vertx.close().toCompletionStage().toCompletableFuture().join();
     }
 
-    private static <T> T withClient(Function<HttpClient, T> what) {
-        Vertx vertx = Vertx.vertx();
-        try {
-            return what.apply(vertx.createHttpClient());
-        } finally {
-            vertx.close().toCompletionStage().toCompletableFuture().join();
+    /** In as few transactions as etcd allows, one after the other. Without values, it removes all keys. */
+    void putAll(int node, SortedMap<String, String> values) {
+        if (values.isEmpty()) {
+            post(client, httpPort(node), "/v3/kv/deleterange",
+                    new JsonObject().put("key", base64("\0")).put("range_end", base64("\0"))).toCompletableFuture().join();
+        }
+        List<JsonObject> puts = values.entrySet().stream().map(it -> new JsonObject().put("requestPut",
+                new JsonObject().put("key", base64(it.getKey())).put("value", base64(it.getValue())))).toList();
+        for (int first = 0; first < puts.size(); first += OPERATIONS_MAX) {
+            post(client, httpPort(node), "/v3/kv/txn",
+                    new JsonObject().put("success", puts.subList(first, Math.min(puts.size(), first + OPERATIONS_MAX))))
+                    .toCompletableFuture().join();
         }
     }
 
@@ -136,12 +147,12 @@ final class Etcd implements Subject {
         return "http://127.0.0.1:" + port;
     }
 
-    private boolean leads(HttpClient client, int node) {
-        JsonObject status = status(client, node);
+    private boolean leads(int node) {
+        JsonObject status = status(node);
         return status.getString("leader", "").equals(status.getJsonObject("header").getString("member_id"));
     }
 
-    private JsonObject status(HttpClient client, int node) {
+    private JsonObject status(int node) {
         return client.request(HttpMethod.POST, clientPorts.get(node), "127.0.0.1", "/v3/maintenance/status")
                 .compose(request -> request.send("{}")).compose(response -> response.body())
                 .map(body -> new JsonObject(body)).toCompletionStage().toCompletableFuture().join();

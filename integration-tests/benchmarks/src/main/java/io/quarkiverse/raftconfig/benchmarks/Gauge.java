@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
+import com.sun.management.ThreadMXBean;
 import com.sun.tools.attach.AttachNotSupportedException;
 import com.sun.tools.attach.VirtualMachine;
 
@@ -24,6 +26,7 @@ final class Gauge implements AutoCloseable {
     private final Replica replica;
     private final JMXConnector connector;
     private final MemoryMXBean memory;
+    private final ThreadMXBean threads;
 
     /** Connects to a process of this program, on this machine, so nothing is exposed to others. */
     @SuppressWarnings("BanJNDI")
@@ -32,6 +35,8 @@ final class Gauge implements AutoCloseable {
         connector = JMXConnectorFactory.connect(new JMXServiceURL(managementOf(replica)));
         memory = ManagementFactory.newPlatformMXBeanProxy(connector.getMBeanServerConnection(),
                 ManagementFactory.MEMORY_MXBEAN_NAME, MemoryMXBean.class);
+        threads = ManagementFactory.newPlatformMXBeanProxy(connector.getMBeanServerConnection(),
+                ManagementFactory.THREAD_MXBEAN_NAME, ThreadMXBean.class);
     }
 
     private static String managementOf(Replica replica) throws IOException {
@@ -76,6 +81,11 @@ final class Gauge implements AutoCloseable {
     long liveHeapBytes() {
         memory.gc();
         return memory.getHeapMemoryUsage().getUsed();
+    }
+
+    /** By the threads that live now, since they began. */
+    long allocatedBytes() {
+        return LongStream.of(threads.getThreadAllocatedBytes(threads.getAllThreadIds())).filter(it -> it > 0).sum();
     }
 
     /** Of the machine's memory. */

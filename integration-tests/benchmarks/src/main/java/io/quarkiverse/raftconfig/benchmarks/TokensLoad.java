@@ -1,12 +1,12 @@
 package io.quarkiverse.raftconfig.benchmarks;
 
+import static io.quarkiverse.raftconfig.benchmarks.ReadyMadeStore.nameOf;
+
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,22 +17,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
-
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
-import io.quarkiverse.raftconfig.it.cluster.Reply;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 
 /**
  * Followers with tokens of their own, in the ready-made store.
@@ -41,7 +32,6 @@ import io.vertx.core.http.HttpMethod;
  */
 record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applications, PrintStream out) {
 
-    private static final int PROPERTIES = 100;
     private static final int STARTS = 7;
     private static final int INSTANCES = 5;
     private static final int NEW_NAMES_PER_SECOND = 10;
@@ -50,21 +40,17 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
     private static final int WARM_UP_WRITES = 20_000;
     private static final int WARM_UP_WRITERS = 10;
     private static final Duration MEASURED = Duration.ofSeconds(30);
-    private static final String API = "/raft-config/v1/";
-    private static final String PASSWORD = "of-admin";
-    private static final String LOGIN = "Basic "
-            + Base64.getEncoder().encodeToString(("admin:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
 
     private record Start(double cpuSeconds, double heapMegabytes) {
     }
 
     /** One service follows a store that has only its properties, and another one a full store. They start in turns. */
     void compareWithAndWithoutOthers(Path serviceJar) throws IOException {
-        try (Cluster empty = store("alone", 1);
-                Cluster full = store("with-others", 1);
+        try (ReadyMadeStore empty = store("alone", 1);
+                ReadyMadeStore full = store("with-others", 1);
                 Replica alone = service(serviceJar, empty, "service-alone");
                 Replica withOthers = service(serviceJar, full, "service-with-others")) {
-            IntStream.range(0, applications).forEach(number -> fill(full, nameOf(number)));
+            IntStream.range(0, applications).forEach(number -> full.fill(nameOf(number)));
             List<Start> startsAlone = new ArrayList<>();
             List<Start> startsWithOthers = new ArrayList<>();
             for (int run = 0; run < STARTS; run++) {
@@ -78,12 +64,12 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
         }
     }
 
-    private void compareWhileANeighbourWrites(Cluster full, Replica alone, Replica withOthers) {
+    private void compareWhileANeighbourWrites(ReadyMadeStore full, Replica alone, Replica withOthers) {
         List<Replica> both = List.of(alone, withOthers);
         both.forEach(Replica::start);
         both.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
         AtomicInteger names = new AtomicInteger();
-        try (HttpLoad http = http(full);
+        try (HttpLoad http = ReadyMadeStore.http(WRITES_PER_SECOND, full.members());
                 PacedWrites writes = PacedWrites.start(NEW_NAMES_PER_SECOND, 1,
                         (writer, name, value) -> http.write(writer, "%25app-0.new-" + names.incrementAndGet(), value))) {
             Load.pause(MEASURED);
@@ -100,11 +86,12 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
     void measureArrivals() throws IOException {
         Queue<Shown> shown = new ConcurrentLinkedQueue<>();
         Map<Long, Long> sentAtMicros = new ConcurrentHashMap<>();
-        try (Cluster store = store("three", 3); HttpLoad http = http(store)) {
-            ManyFollowers followers = new ManyFollowers("", store.replicas().stream().map(TokensLoad::addressOf).toList(),
+        try (ReadyMadeStore store = store("three", 3);
+                HttpLoad http = ReadyMadeStore.http(WRITES_PER_SECOND, store.members())) {
+            ManyFollowers followers = new ManyFollowers("", store.addresses(),
                     shown::add);
             try {
-                follow(store, followers);
+                store.follow(followers, applications, INSTANCES);
                 warmUp(http);
                 shown.clear();
                 AtomicInteger turn = new AtomicInteger();
@@ -119,7 +106,7 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
                     printArrivals(shown, sentAtMicros, from);
                     out.println(writes.failed() + " writes failed");
                 }
-                for (Replica member : store.replicas()) {
+                for (Replica member : store.members()) {
                     try (Gauge gauge = new Gauge(member)) {
                         out.printf(Locale.ROOT, "live heap of member %s: %.0f MB%n", member, gauge.liveHeapBytes() / 1e6);
                     }
@@ -139,25 +126,6 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
         }
     }
 
-    private void follow(Cluster store, ManyFollowers followers) {
-        for (int number = 0; number < applications; number++) {
-            String name = nameOf(number);
-            fill(store, name);
-            ApplicationToken token = ApplicationToken.parse(token(store, name));
-            List<FollowerNode> instances = new ArrayList<>();
-            for (int i = 0; i < INSTANCES; i++) {
-                instances.add(followers.start(number * INSTANCES + i, false, token));
-            }
-            // One thread makes all handshakes here. With many at once, each of them would time out.
-            instances.forEach(it -> it.firstState().toCompletableFuture().join());
-            instances.forEach(
-                    it -> it.runs(new ApplicationsLoad.Accepting(new ApplicationBuild(name, "build", List.of(name, "prod")))));
-        }
-        Awaitility.await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(2))
-                .until(() -> ask(store, "GET", "applications", null).json().path("applications").valueStream()
-                        .filter(it -> it.path("instances").asInt() == INSTANCES).count() == applications);
-    }
-
     private void printArrivals(Queue<Shown> shown, Map<Long, Long> sentAtMicros, long fromMicros) {
         Map<Long, Long> measured = new HashMap<>(sentAtMicros);
         measured.values().removeIf(sent -> sent < fromMicros || sent >= fromMicros + MEASURED.toNanos() / 1_000);
@@ -168,21 +136,15 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
                 applications * INSTANCES, measured.size(), times.size(), new Percentiles(times));
     }
 
-    private Cluster store(String name, int members) {
-        Cluster store = Cluster.of(storeJar, directory.resolve(name), jvm, members);
-        for (Replica member : store.replicas()) {
-            Load.serveFollowers(member);
-            member.set("QUARKUS_SECURITY_USERS_EMBEDDED_USERS_ADMIN", PASSWORD);
-        }
-        store.start();
-        return store;
+    private ReadyMadeStore store(String name, int members) {
+        return ReadyMadeStore.start(storeJar, directory.resolve(name), jvm, members);
     }
 
-    private Replica service(Path jar, Cluster store, String id) {
-        fill(store, "orders");
+    private Replica service(Path jar, ReadyMadeStore store, String id) {
+        store.fill("orders");
         Replica service = new Replica(id, Ports.free(), directory.resolve(id), jar, jvm,
-                Map.of("quarkus.raft-config.follow", addressOf(store.replicas().get(0)), "QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN",
-                        token(store, "orders")));
+                Map.of("quarkus.raft-config.follow", store.addresses().get(0), "QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN",
+                        store.token("orders")));
         service.unset("quarkus.raft-config.data-dir");
         return service;
     }
@@ -196,41 +158,6 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
         } finally {
             service.kill();
         }
-    }
-
-    private static void fill(Cluster store, String application) {
-        ask(store, "PATCH", "properties", IntStream.range(0, PROPERTIES)
-                .mapToObj(it -> "\"%" + application + ".load." + it + "\": \"" + "x".repeat(50) + "\"")
-                .collect(Collectors.joining(", ", "{", "}")));
-    }
-
-    private static String token(Cluster store, String application) {
-        return ask(store, "POST", "applications/" + application + "/tokens", null).json().path("token").asText();
-    }
-
-    private static Reply ask(Cluster store, String method, String path, @Nullable String patch) {
-        Reply reply = store.replicas().get(0).ask(Cluster.START_TIMEOUT, method, API + path, patch, "Authorization", LOGIN,
-                "Content-Type", "application/merge-patch+json");
-        if (!reply.isSuccess()) {
-            throw new IllegalStateException(method + " " + path + ": " + reply.body());
-        }
-        return reply;
-    }
-
-    private static HttpLoad http(Cluster store) {
-        return new HttpLoad(WRITES_PER_SECOND, store.replicas().stream().map(Replica::httpPort).toList(),
-                (client, port, name, value) -> client.request(HttpMethod.PUT, port, "127.0.0.1", API + "properties/" + name)
-                        .compose(request -> request.putHeader("Content-Type", "text/plain").putHeader("Authorization", LOGIN)
-                                .send(value).compose(HttpLoad::acknowledged))
-                        .toCompletionStage());
-    }
-
-    private static String nameOf(int application) {
-        return "app-" + application;
-    }
-
-    private static String addressOf(Replica member) {
-        return "127.0.0.1:" + member.setting("quarkus.raft-config.followers.port");
     }
 
     private static double cpuSeconds(Replica process) {

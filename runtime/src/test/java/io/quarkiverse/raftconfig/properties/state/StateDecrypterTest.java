@@ -87,6 +87,22 @@ class StateDecrypterTest {
     }
 
     @Test
+    void thePropertiesBesideInternalNamesFollowEachChange() {
+        // given a plan, so that the visible properties of each state are computed from those of the one before
+        store.planBegin(50, put("code", "1"));
+        assertThat(decrypted().table().properties()).isEmpty();
+
+        for (Change change : List.of(put("fee", "5"), put("pin", encrypted(1, "1")), put("pin", encrypted(2, "2")),
+                put("pin", encrypted(1, "3")), remove("fee"), put("code", "2"), remove("pin"))) {
+            // when
+            store.write(change);
+
+            // then they are those that a node finds which has just started
+            assertThat(decrypted().table()).isEqualTo(new StateDecrypter(TestStore::decrypt).of(store.published()).table());
+        }
+    }
+
+    @Test
     void removingAnUnreadableSecretRemovesItsLastValue() {
         store.write(put("pin", encrypted(1, "1")));
         decrypted();
