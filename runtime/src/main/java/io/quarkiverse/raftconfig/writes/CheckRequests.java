@@ -153,7 +153,7 @@ final class CheckRequests {
     }
 
     private static List<Change> sent(List<Change> changes, Set<String> hidden, Predicate<String> isSecret) {
-        return changes.isEmpty() ? changes : changes.stream().map(it -> {
+        return changes.stream().map(it -> {
             String value = it.value();
             if (value != null && hidden.contains(it.name())) {
                 value = isOwnAndNoFlag(it.name(), value) ? CheckRequest.NO_FLAG : SecretWrites.PLACEHOLDER;

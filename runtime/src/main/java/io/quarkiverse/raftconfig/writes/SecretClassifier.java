@@ -1,11 +1,11 @@
 package io.quarkiverse.raftconfig.writes;
 
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -21,8 +21,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * Decides which names are secret in one write, by one state. Many steps of the write ask about the same names, so it remembers
- * its answers. The methods also take the internal names of plans and proposals. The steps may use it one after the other, on
- * different threads.
+ * its answers. The methods also take the internal names of plans and proposals. Thread-safe.
  */
 final class SecretClassifier {
 
@@ -41,7 +40,7 @@ final class SecretClassifier {
     private final Set<String> markedByWrite = new HashSet<>();
     private final Set<String> revealed;
 
-    private final Map<String, Boolean> stillSecret = new HashMap<>();
+    private final Map<String, Boolean> stillSecret = new ConcurrentHashMap<>();
 
     /** @param builds that run, as far as this node knows them */
     SecretClassifier(Write write, PublishedState stored, SecretEncryption encryption, Collection<ApplicationBuild> builds) {

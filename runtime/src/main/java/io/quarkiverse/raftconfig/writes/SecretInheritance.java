@@ -16,13 +16,13 @@ import io.quarkiverse.raftconfig.properties.state.TokenScope;
 /**
  * Decides whether a secret with one profile makes the same name secret with another one. {@code %staging.stripe.key} does that
  * for {@code %orders.stripe.key}. {@code %billing.stripe.key} does not: otherwise one team could find the names of another
- * team, and hide its values. Only tokens and running builds show which profiles are applications. Not thread-safe.
+ * team, and hide its values. Only tokens and running builds show which profiles are applications. Thread-safe.
  */
 final class SecretInheritance {
     private final PublishedState state;
     private final Collection<ApplicationBuild> builds;
     /** Null until they are needed: most writes have no name that is secret with another profile. */
-    private @Nullable List<TokenScope> scopes;
+    private volatile @Nullable List<TokenScope> scopes;
 
     /** @param builds that run, as far as this node knows them */
     SecretInheritance(PublishedState state, Collection<ApplicationBuild> builds) {
@@ -47,9 +47,11 @@ final class SecretInheritance {
     }
 
     private Stream<TokenScope> scopes() {
-        if (scopes == null) {
-            scopes = StoredToken.in(state).stream().map(StoredToken::scope).toList();
+        List<TokenScope> known = scopes;
+        if (known == null) {
+            known = StoredToken.in(state).stream().map(StoredToken::scope).toList();
+            scopes = known;
         }
-        return scopes.stream();
+        return known.stream();
     }
 }

@@ -62,7 +62,9 @@ public final class FollowerCensus {
         }
 
         FeedFrame.Census instances() {
-            return instancesOrUnknown().map(it -> feed.withCredentials(it.at(feed.effectiveRevision(it.lowestRevision()))));
+            // A holder sends no census for a revision that has nothing for it, but it reports each one.
+            return instancesOrUnknown()
+                    .map(it -> feed.withCredentials(feed.filter == null ? it : it.at(total().lowestRevision())));
         }
 
         /** A follower of an earlier version reports only how many there are. */

@@ -45,8 +45,8 @@ public final class FollowerProtocol {
     /** After so many referrals, a follower pauses. */
     private static final int REFERRALS_MAX = 8;
     /**
-     * The delay does not grow for so many pauses after referrals. A follower chooses a member by chance, and each second choice
-     * may be a full one, such as the leader. Among a thousand followers, some would otherwise wait for half a minute.
+     * The delay does not grow for so many pauses after referrals. A follower picks a member at random, so it may reach a full
+     * one, such as the leader, several times in a row. Among a thousand followers, some would otherwise wait for 20 seconds.
      */
     private static final int SHORT_PAUSES_MAX = 10;
 
@@ -86,8 +86,9 @@ public final class FollowerProtocol {
     private OutdatedInstances reportedOutdated = OutdatedInstances.NONE;
     private FeedFrame.Census counted = FeedFrame.Census.EMPTY;
     private long countedAtMillis;
-    /** The own revision in {@link #counted}, and its cluster; null if the source has no census. */
+    /** The revision of this node in {@link #counted}. */
     private long countedRevision;
+    /** The cluster of {@link #countedRevision}; null if the source has no census. */
     private @Nullable ClusterId countedCluster;
     private @Nullable InstanceStart ownStart;
     /** The cluster whose revision {@link #ownStart} has. */
@@ -476,7 +477,7 @@ public final class FollowerProtocol {
                 reportedOutdated = outdated;
                 sendUp(upstream, List.of(new FeedFrame.Pending(outdated)));
             }
-            count(now, upstream, isCountedRevisionAsGood(upstream) ? countedRevision : revision);
+            count(now, upstream, isUnchangedSinceLastCensus(upstream) ? countedRevision : revision);
         }
     }
 
@@ -484,7 +485,7 @@ public final class FollowerProtocol {
      * Whether this is a holder for which the revisions since its last census had nothing. Its source knows that too
      * ({@link FollowerFeed#effectiveRevision}). So a write makes only its readers send a census.
      */
-    private boolean isCountedRevisionAsGood(FeedSource upstream) {
+    private boolean isUnchangedSinceLastCensus(FeedSource upstream) {
         FeedStatus status = feedStatus();
         return status != null && countedRevision > 0 && status.cluster().equals(upstream.cluster)
                 && status.cluster().equals(countedCluster) && status.state().isUnchangedSince(countedRevision);

@@ -72,7 +72,7 @@ public final class NameRules {
     private final DeclaredNames declared;
     /** By bare name, the setting that refers to it. */
     private final Map<String, String> references = new ConcurrentHashMap<>();
-    /** The results of {@link #isSecret(String)}, which never change. A write asks about each of its names ten times. */
+    /** The results of {@link #isSecret(String)}, which never change. A write asks about each of its names many times. */
     private final Map<String, Boolean> secretVerdicts = new ConcurrentHashMap<>();
 
     public static Predicate<String> matching(List<String> globs) {
@@ -224,8 +224,7 @@ public final class NameRules {
 
     /** All names of the setting of {@link StorableSettings} that is called {@code name}; empty if there is none. */
     public List<String> namesOfSetting(String name) {
-        List<List<String>> reached = reachedBy(name);
-        return reached.isEmpty() ? List.of() : reached.stream().filter(it -> it.contains(name)).flatMap(List::stream).toList();
+        return reachedBy(name).stream().filter(it -> it.contains(name)).flatMap(List::stream).toList();
     }
 
     private boolean isListed(NameListMatcher listed, String name) {

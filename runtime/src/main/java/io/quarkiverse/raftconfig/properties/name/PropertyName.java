@@ -68,7 +68,7 @@ public final class PropertyName {
         return STANDARD_PROFILES.contains(profile);
     }
 
-    /** Whether {@code text} is a word. It needs no pattern, because each step of a write asks who owns a name. */
+    /** Whether {@code text} matches {@code [\w-]+}. A loop, because each write calls this often. */
     public static boolean isProfile(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

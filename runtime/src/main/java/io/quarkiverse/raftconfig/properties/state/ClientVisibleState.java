@@ -71,14 +71,15 @@ public sealed class ClientVisibleState permits DecryptedState {
     }
 
     /**
-     * Computes {@link #table} from that of an earlier state. Otherwise each write would remove the tokens of all applications
-     * again.
+     * Computes {@link #table} from that of an earlier state. Otherwise each new state would filter out all internal names
+     * again, such as the tokens of all applications.
      *
      * @param history that has all revisions since {@code earlier}
      */
     void continueTable(ClientVisibleState earlier, History history) {
         ConfigTable known = earlier.table;
-        if (known == null || known.properties().size() == earlier.stored.properties().size()) {
+        boolean hadInternalNames = known != null && known.properties().size() < earlier.stored.properties().size();
+        if (known == null || !hadInternalNames) {
             return;
         }
         TreePMap<String, Property> properties = InternalNames.persistent(known.properties());

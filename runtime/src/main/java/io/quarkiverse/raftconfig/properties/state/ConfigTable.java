@@ -33,12 +33,16 @@ public record ConfigTable(long revision, NavigableMap<String, Property> properti
     public static List<Property> belowAny(List<String> prefixes, NavigableMap<String, Property> all) {
         List<Property> found = new ArrayList<>();
         for (String prefix : prefixes) {
-            String first = all.ceilingKey(prefix);
-            if (first != null && first.startsWith(prefix)) {
+            if (hasBelow(prefix, all)) {
                 found.addAll(below(prefix, all).values());
             }
         }
         return found;
+    }
+
+    static boolean hasBelow(String prefix, NavigableMap<String, Property> all) {
+        String first = all.ceilingKey(prefix);
+        return first != null && first.startsWith(prefix);
     }
 
     /**

@@ -62,7 +62,7 @@ public final class Plans {
     }
 
     static List<PlannedChange> of(PublishedState state, Set<String> names) {
-        return areIn(state) ? plansOf(state, names::contains).map(Plan::change).toList() : List.of();
+        return mayBeIn(state) ? plansOf(state, names::contains).map(Plan::change).toList() : List.of();
     }
 
     /** The property {@code name} and the one that stores its plan, as far as they exist. */
@@ -277,12 +277,12 @@ public final class Plans {
     }
 
     private static @Nullable Plan plan(PublishedState state, String name) {
-        return areIn(state) ? plansOf(state, name::equals).min(Comparator.comparing(it -> it.change().at())).orElse(null)
+        return mayBeIn(state) ? plansOf(state, name::equals).min(Comparator.comparing(it -> it.change().at())).orElse(null)
                 : null;
     }
 
-    private static boolean areIn(PublishedState state) {
-        return !ConfigTable.belowAny(Plan.PREFIXES, state.properties()).isEmpty();
+    private static boolean mayBeIn(PublishedState state) {
+        return ConfigTable.hasBelow(Plan.AT, state.properties()) || ConfigTable.hasBelow(Plan.UNTIL, state.properties());
     }
 
     private static Stream<Plan> plansOf(PublishedState state, Predicate<String> names) {

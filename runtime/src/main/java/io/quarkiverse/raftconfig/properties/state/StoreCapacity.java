@@ -84,7 +84,7 @@ public final class StoreCapacity {
         }
         // From the first part of a restore on: what can't be ended is not begun.
         Claim claim = command instanceof RestorePart part ? new Claim(part.properties, part.stateBytes)
-                : growth(ways(command, state), command, state);
+                : largestGrowth(ways(command, state), command, state);
         if (claim.properties > 0 && state.properties().size() + claimedProperties + claim.properties > limits.properties()) {
             return full("at most " + limits.properties() + " properties", "limits.properties");
         } else if (claim.bytes > 0 && state.sizeBytes() + claimedBytes + claim.bytes > limits.bytes()) {
@@ -121,7 +121,7 @@ public final class StoreCapacity {
         }
         List<Map<String, Long>> ways = ways(command, state);
         Claim claim = command instanceof RestorePart part && part.isLast() ? new Claim(part.properties, part.stateBytes)
-                : growth(ways, command, state);
+                : largestGrowth(ways, command, state);
         claimedProperties += claim.properties;
         claimedBytes += claim.bytes;
         claim.byApplication.forEach((application, bytes) -> claimedByApplication.merge(application, bytes, Long::sum));
@@ -166,11 +166,10 @@ public final class StoreCapacity {
         });
     }
 
-    private Claim growth(List<Map<String, Long>> ways, Command command, PublishedState state) {
+    private Claim largestGrowth(List<Map<String, Long>> ways, Command command, PublishedState state) {
         Claim largest = Claim.NONE;
         for (Map<String, Long> way : ways) {
-            Claim ofWay = growth(way, command, state);
-            largest = ways.size() == 1 ? ofWay : Claim.larger(largest, ofWay);
+            largest = Claim.larger(largest, growth(way, command, state));
         }
         return largest;
     }

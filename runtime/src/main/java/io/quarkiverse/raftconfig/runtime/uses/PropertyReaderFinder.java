@@ -95,10 +95,6 @@ public final class PropertyReaderFinder {
             return List.of(ASKING);
         }
         List<PropertyDeclaration> declared = schema.declarationsOf(name);
-        if (declared.isEmpty()) {
-            return withKeptValues(name, declared,
-                    isReadOften(name) ? List.of(ASKING) : classifyReads(name, declared, declared));
-        }
         List<PropertyDeclaration> inCode = declared.stream().filter(it -> !it.isExpression()).toList();
         // Such places read the configuration at each use, so only the reads show what happens to the value.
         boolean isOnlyLookedUp = inCode.stream().allMatch(it -> it.has(DeclarationTrait.LOOKED_UP));

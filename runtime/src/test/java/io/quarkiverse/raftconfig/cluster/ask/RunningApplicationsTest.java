@@ -47,6 +47,7 @@ class RunningApplicationsTest implements ConnectedFollowers {
     /** The builds that follow, and the names that each one rejects, whatever it is asked. */
     private final SortedMap<ApplicationBuild, List<String>> rejected = new TreeMap<>();
     private final List<ApplicationBuild> asked = new ArrayList<>();
+    private SortedSet<ApplicationBuild> following = new TreeSet<>();
     private boolean answers = true;
 
     @Test
@@ -95,6 +96,25 @@ class RunningApplicationsTest implements ConnectedFollowers {
         // and an application that does not come is waited for only that long after the start
         assertDoneAfter(900, beginCheck("%billing.limit", 5_000));
         assertThat(beginCheck("%billing.limit", 5_000)).isCompleted();
+    }
+
+    @Test
+    void theProfilesOfOtherApplicationsFollowEachAnnouncement() {
+        // given
+        applications.runs(new Shop());
+        assertThat(applications.isProfileOfAnother("billing")).isFalse();
+
+        // when another member announces billing, and orders follows this one
+        applications.announced(new NodeId("b"),
+                new FeedFrame.Builds(List.of(new ApplicationBuild("billing", "1", List.of("billing", "prod")))));
+        assertThat(applications.isProfileOfAnother("billing")).isTrue();
+        rejected.put(new ApplicationBuild("orders", "1", List.of("orders", "prod")), List.of());
+        assertThat(applications.isProfileOfAnother("orders")).isTrue();
+
+        // when that member is lost, then billing is gone
+        applications.connected(Set.of());
+        assertThat(applications.isProfileOfAnother("billing")).isFalse();
+        assertThat(applications.builds()).extracting(ApplicationBuild::application).containsExactly("orders", "shop");
     }
 
     @Test
@@ -390,7 +410,11 @@ class RunningApplicationsTest implements ConnectedFollowers {
 
     @Override
     public SortedSet<ApplicationBuild> builds() {
-        return new TreeSet<>(rejected.keySet());
+        // As FeedServer, which returns the same set until it changes.
+        if (!following.equals(rejected.keySet())) {
+            following = new TreeSet<>(rejected.keySet());
+        }
+        return following;
     }
 
     @Override

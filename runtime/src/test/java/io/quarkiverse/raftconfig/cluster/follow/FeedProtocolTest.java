@@ -11,15 +11,19 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 
@@ -64,14 +68,40 @@ class FeedProtocolTest {
         assertThat(firstFrame(full, 12, Company.SCOPES.get(1))).isInstanceOf(FeedFrame.Refer.class);
     }
 
+    @Test
+    void theRevisionOfAHolderIsThatOfItsLastReport() {
+        // given a holder of orders, whose census has the revision of its last change
+        TokenScope orders = Company.SCOPES.get(0);
+        FeedProtocol source = new FeedProtocol(8,
+                new TestTokens(new SecretEncryption("", new Keyring(null, List.of()), NameRules.DEFAULTS, Map::of)));
+        ConfigState state = new ConfigState();
+        for (Change change : List.of(StoredToken.granting(Company.keyOf(orders), orders),
+                new Change("%billing.a", "1", Expectation.none()), new Change("%billing.b", "1", Expectation.none()))) {
+            state.apply(state.published().lastApplied() + 1, CommandCodec.encode(new Transaction(
+                    Transaction.Stamp.NONE.keeping(HistoryLimits.NOTHING), "admin", null, null, List.of(change))));
+            state.publish();
+        }
+        source.publish(new FeedStatus(CLUSTER, state.published(), now, List.of(), List.of()));
+        firstFrame(source, 1, orders);
+        FollowerIdentity holder = FollowerIdentity.ofToken(Company.keyOf(orders));
+        source.received(now, 1, FeedFrame.Census.of(Company.buildOf(orders), BuildInstances.of(1, 1)), holder);
+
+        // when it reports a later revision, and the history of the source no longer has the earlier one
+        source.received(now, 1, new FeedFrame.Report(1, 3), holder);
+
+        // then it does not count as behind
+        assertThat(source.census().instances().builds().values()).extracting(BuildInstances::lowestRevision)
+                .containsExactly(3L);
+    }
+
     private @Nullable FeedFrame firstFrame(FeedProtocol source, long link, TokenScope scope) {
         source.received(now, link, new FeedFrame.Follow(link, null), FollowerIdentity.ofToken(Company.keyOf(scope)));
         return source.next(now, link);
     }
 
     @Test
-    void whoServesStaysWhenTheLimitFalls() {
-        // given a node with two followers, of which the later one serves
+    void aFollowerThatServesStaysWhenTheLimitFalls() {
+        // given a node with two followers, of which the second serves
         publish();
         follow(1, null);
         follow(2, "two:1");
@@ -81,7 +111,7 @@ class FeedProtocolTest {
         // when it may only serve one
         feedProtocol.limit(now, 1, List.of());
 
-        // then the other one is referred to that one
+        // then the first follower is referred to the second
         assertThat(frames(1)).containsExactly(new FeedFrame.Refer(List.of("two:1")));
         assertThat(frames(2)).isEmpty();
     }

@@ -39,17 +39,17 @@ class AllocationTest {
     private final Store store = new Store();
 
     @Test
-    void aPutInJavaAllocatesNoMoreThanBefore() {
+    void aPutInJavaStaysWithinItsBudget() {
         assertWithinAFifth(store.bytesOfPutInJava(), PUT_IN_JAVA_BYTES, "a put in Java");
     }
 
     @Test
-    void aPutOverHttpAllocatesNoMoreThanBefore() {
+    void aPutOverHttpStaysWithinItsBudget() {
         assertWithinAFifth(store.bytesOfPut(Name.PLAIN.written), PUT_OVER_HTTP_BYTES, "a put over HTTP");
     }
 
     @Test
-    void anImportAllocatesNoMoreThanBefore() {
+    void anImportStaysWithinItsBudget() {
         assertWithinAFifth(store.bytesOfImportedProperty(100), IMPORTED_PROPERTY_BYTES, "a property in an import");
     }
 
