@@ -925,6 +925,7 @@
                 <quarkus.version>3.40.2</quarkus.version>
                 <!-- Some artifacts of that version are not in Maven Central. These are of the version that this is built on. -->
                 <quarkus-for-tests.version>3.33.2</quarkus-for-tests.version>
+                <stork.version>2.7.9</stork.version>
                 <dekorate.version>4.1.5</dekorate.version>
                 <quarkus.bootstrap.misaligned-platform-imports>warn</quarkus.bootstrap.misaligned-platform-imports>
             </properties>
@@ -960,6 +961,16 @@
                         <groupId>io.quarkus</groupId>
                         <artifactId>quarkus-scheduler-spi</artifactId>
                         <version>${quarkus-for-tests.version}</version>
+                    </dependency>
+                    <dependency>
+                        <groupId>io.smallrye.stork</groupId>
+                        <artifactId>stork-api</artifactId>
+                        <version>${stork.version}</version>
+                    </dependency>
+                    <dependency>
+                        <groupId>io.smallrye.stork</groupId>
+                        <artifactId>stork-core</artifactId>
+                        <version>${stork.version}</version>
                     </dependency>
                     <dependency>
                         <groupId>io.dekorate</groupId>
