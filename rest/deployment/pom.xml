@@ -184,12 +184,14 @@
                                         <exclude>**/IdentityProviderDownTest.java</exclude>
                                         <exclude>**/IdentityProviderTest.java</exclude>
                                         <exclude>**/LoginsTest.java</exclude>
+                                        <exclude>**/NeighboursTest.java</exclude>
                                         <exclude>**/OnePersonTest.java</exclude>
                                         <exclude>**/RestClientSettingsTest.java</exclude>
                                         <exclude>**/PipelineImportsTest.java</exclude>
                                         <exclude>**/RejectedValuesTest.java</exclude>
                                         <exclude>**/NamedApplicationTest.java</exclude>
                                         <exclude>**/StartupValuesTest.java</exclude>
+                                        <exclude>**/TeamsTest.java</exclude>
                                         <exclude>**/TracesTest.java</exclude>
                                         <exclude>**/TwoPeopleTest.java</exclude>
                                     </excludes>
