@@ -197,6 +197,11 @@
                                     </excludes>
                                 </configuration>
                             </execution>
+                            <execution>
+                                <!-- Dev mode needs such an artifact too. -->
+                                <id>dev-mode</id>
+                                <phase>none</phase>
+                            </execution>
                         </executions>
                     </plugin>
                 </plugins>
