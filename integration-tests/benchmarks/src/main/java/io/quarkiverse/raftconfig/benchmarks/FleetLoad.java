@@ -90,7 +90,7 @@ final class FleetLoad {
                 Map.of("quarkus.raft-config.follow", String.join(",", store.addresses()), "quarkus.raft-config.peer.secret",
                         store.members().get(0).setting("quarkus.raft-config.peer.secret")));
         node.unset("quarkus.raft-config.data-dir");
-        Load.serveFollowers(node);
+        ReadyMadeStore.configure(node);
         node.start();
         node.awaitReady(Cluster.START_TIMEOUT);
         return node;

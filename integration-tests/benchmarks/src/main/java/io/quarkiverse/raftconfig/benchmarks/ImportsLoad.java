@@ -25,8 +25,8 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
 record ImportsLoad(Path app, Path directory, List<String> jvm, int others, PrintStream out) {
 
     private static final List<Integer> SIZES = List.of(1_000, 10_000);
-    private static final int WARM_UP_RUNS = 3;
-    private static final int RUNS = 7;
+    private static final int WARM_UP_RUNS = 1;
+    private static final int RUNS = 5;
 
     /** Makes the stored properties of one application those of {@code file}. */
     private interface Target {

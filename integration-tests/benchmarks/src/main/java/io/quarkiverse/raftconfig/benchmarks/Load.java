@@ -67,8 +67,9 @@ public final class Load {
             case "applications" -> load.applications(number(args, 200));
             case "tokens" -> load.tokens(number(args, 200));
             case "store" -> new StoreWrites(DIRECTORY.resolve("store"), QUICK_JVM, load.out).compare(apps(args));
-            case "imports" -> new ImportsLoad(EXECUTABLE.orElse(STORE), DIRECTORY.resolve("imports"), JVM, number(args, 200),
-                    load.out).measure();
+            case "imports" ->
+                new ImportsLoad(EXECUTABLE.orElse(STORE), DIRECTORY.resolve("imports"), QUICK_JVM, number(args, 200),
+                        load.out).measure();
             case "fleet" -> new FleetLoad(STORE, DIRECTORY.resolve("fleet"), QUICK_JVM, load.out)
                     .measure(Stream.of(args).skip(1).map(Integer::valueOf).toList());
             case "footprint" -> load.footprint(number(args, 1_000_000));

@@ -34,12 +34,15 @@ record ReadyMadeStore(Cluster cluster) implements AutoCloseable {
     /** @param app its jar or its executable */
     static ReadyMadeStore start(Path app, Path directory, List<String> jvm, int members) {
         Cluster cluster = Cluster.of(app.toAbsolutePath(), directory.toAbsolutePath(), jvm, members);
-        for (Replica member : cluster.replicas()) {
-            Load.serveFollowers(member);
-            member.set("QUARKUS_SECURITY_USERS_EMBEDDED_USERS_ADMIN", PASSWORD);
-        }
+        cluster.replicas().forEach(ReadyMadeStore::configure);
         cluster.start();
         return new ReadyMadeStore(cluster);
+    }
+
+    /** Gives a process of the store its login, and a port for followers. */
+    static void configure(Replica node) {
+        Load.serveFollowers(node);
+        node.set("QUARKUS_SECURITY_USERS_EMBEDDED_USERS_ADMIN", PASSWORD);
     }
 
     static String nameOf(int application) {
@@ -97,7 +100,7 @@ record ReadyMadeStore(Cluster cluster) implements AutoCloseable {
     void awaitInstances(int applications, int instances) {
         Awaitility.await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(2))
                 .until(() -> ask(members().get(0), "GET", "applications", null).json().path("applications").valueStream()
-                        .filter(it -> it.path("application").asText().startsWith("app-")
+                        .filter(it -> it.path("name").asText().startsWith("app-")
                                 && it.path("instances").asInt() == instances)
                         .count() == applications);
     }

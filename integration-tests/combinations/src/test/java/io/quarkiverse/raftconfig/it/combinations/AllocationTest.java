@@ -67,7 +67,7 @@ class AllocationTest {
         for (int i = 0; i < OTHER_APPLICATIONS; i++) {
             store.put("%billing.limit", VALUE);
             store.put("%billing.limit", VALUE);
-            full.put("%app-" + i + ".limit", VALUE);
+            full.importFile("app-" + i, 20, 0);
             full.createToken("app-" + i);
         }
 
@@ -107,13 +107,15 @@ class AllocationTest {
         }
 
         long bytesOfImportedProperty(int properties) {
-            return bytesOfEach(2, number -> {
-                String file = IntStream.range(0, properties).mapToObj(it -> "group-" + it + ".setting=" + number)
-                        .collect(Collectors.joining("\n"));
-                Exchange request = new Exchange("POST", "import").query("application", "orders")
-                        .query("timeout", TIMEOUT.toSeconds() + "s").header("If-Match", "*").body("text/plain", file);
-                assertThat(installation.send(member, request).isSuccess()).isTrue();
-            }) / properties;
+            return bytesOfEach(2, number -> importFile("orders", properties, number)) / properties;
+        }
+
+        void importFile(String application, int properties, int value) {
+            String file = IntStream.range(0, properties).mapToObj(it -> "group-" + it + ".setting=" + value)
+                    .collect(Collectors.joining("\n"));
+            Exchange request = new Exchange("POST", "import").query("application", application)
+                    .query("timeout", TIMEOUT.toSeconds() + "s").header("If-Match", "*").body("text/plain", file);
+            assertThat(installation.send(member, request).isSuccess()).isTrue();
         }
 
         /** As many writes come first and are not counted, because the first ones load classes and create the names. */

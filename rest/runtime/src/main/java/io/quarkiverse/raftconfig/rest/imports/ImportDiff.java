@@ -66,7 +66,7 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
 
         ImportedLists lists = new ImportedLists(values, now, secrets);
         List<Change> differences = differences(values, now, secrets);
-        lists.removals(options.replaces()).stream()
+        lists.removals(options.prefix(), options.replaces()).stream()
                 .filter(it -> options.covers(it) && !options.ignores(it, validator.names()) && !rights.needAdminFor(it))
                 .filter(it -> now.get(it).filter(options::mayRemove).isPresent())
                 .forEach(it -> differences.add(removal(it)));

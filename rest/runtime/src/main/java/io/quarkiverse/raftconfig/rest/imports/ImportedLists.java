@@ -58,11 +58,11 @@ final class ImportedLists {
     }
 
     /**
-     * The properties of the store that the import removes: with {@code all}, everything that the file does not have, except
-     * secrets.
+     * The properties that begin with {@code prefix}, and that the import removes: with {@code all}, everything that the file
+     * does not have, except secrets.
      */
-    List<String> removals(boolean all) {
-        return now.properties().keySet().stream().filter(name -> values.get(name) == null)
+    List<String> removals(String prefix, boolean all) {
+        return now.below(prefix).properties().keySet().stream().filter(name -> values.get(name) == null)
                 .filter(name -> secrets.isSecret(name) ? isGone(name) : all || listsOfTexts.contains(name) || isOfList(name))
                 .toList();
     }
@@ -87,10 +87,11 @@ final class ImportedLists {
         Set<String> changedLists = new HashSet<>();
         changed.stream().filter(name -> !secrets.isSecret(name)).map(name -> ParsedName.of(name).listsAround())
                 .forEach(changedLists::addAll);
-        return now.properties().keySet().stream()
-                .filter(name -> secrets.isSecret(name) && values.get(name) == null && !isGone(name))
-                .filter(name -> ParsedName.of(name).listsAround().stream()
-                        .anyMatch(list -> lists.contains(list) && changedLists.contains(list)))
+        changedLists.retainAll(lists);
+        return changedLists.stream()
+                .flatMap(list -> now.below(list + "[").properties().keySet().stream()
+                        .filter(name -> ParsedName.of(name).listsAround().contains(list)))
+                .filter(name -> secrets.isSecret(name) && values.get(name) == null && !isGone(name)).distinct().sorted()
                 .toList();
     }
 }
