@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -21,7 +20,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
  */
 final class BuildIndex {
 
-    private final SortedSet<ApplicationBuild> all = new TreeSet<>();
+    private final Set<ApplicationBuild> all = new TreeSet<>();
     private final Map<String, List<ApplicationBuild>> byProfile = new HashMap<>();
     /** They may read any name. */
     private final List<ApplicationBuild> withUnknownProfiles = new ArrayList<>();
@@ -38,8 +37,8 @@ final class BuildIndex {
         }
     }
 
-    SortedSet<ApplicationBuild> all() {
-        return Collections.unmodifiableSortedSet(all);
+    Set<ApplicationBuild> all() {
+        return Collections.unmodifiableSet(all);
     }
 
     /** Those that list {@code profile}. */
