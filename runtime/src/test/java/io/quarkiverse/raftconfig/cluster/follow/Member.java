@@ -74,7 +74,7 @@ final class Member extends Node {
     void limit() {
         List<String> others = tree.members.stream().filter(it -> it != this && it.hearsLeader()).map(it -> it.address).toList();
         int limit = isLeader() && !others.isEmpty() ? tree.options.followersOfLeader() : tree.options.followersOfMember();
-        // A real member does not know where the others serve, so it never serves nobody.
+        // A real member does not know where the others serve. Only a leader without room needs their addresses here.
         feedProtocol.limit(tree.now(), limit, tree.options.followersOfLeader() == 0 ? others : List.of());
     }
 
