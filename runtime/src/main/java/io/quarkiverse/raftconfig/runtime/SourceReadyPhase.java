@@ -14,6 +14,7 @@ import jakarta.inject.Singleton;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
@@ -21,6 +22,7 @@ import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
+import io.quarkiverse.raftconfig.runtime.source.ListedNames;
 import io.quarkiverse.raftconfig.runtime.source.OwnProperties;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkus.arc.Arc;
@@ -58,11 +60,12 @@ record SourceReadyPhase(EmbeddedNode embedded, Schema schema, ConfigBuilderSetti
         CollectionSyntax syntax = new CollectionSyntax(schema::isMap, schema::isMappedMap, schema::isSingle);
         OwnProperties own = embedded.settings().application()
                 .map(name -> new OwnProperties(name, profiles, syntax, embedded.nameRules()::namesOfSetting)).orElse(null);
-        RaftConfigSource source = new RaftConfigSource(values.state(), embedded.nameRules()::isProtected, unlistedNames, syntax,
-                own,
+        List<String> read = embedded.settings().profiles(profiles);
+        ListedNames listed = new ListedNames(settings.listOtherApplications() ? null : PropertyOwners.readWith(read.stream()),
+                unlistedNames);
+        RaftConfigSource source = new RaftConfigSource(values.state(), embedded.nameRules()::isProtected, listed, syntax, own,
                 settings.ordinal(), expressions, embedded::onNotifier, embedded.node().limits());
         StateWithTrial first = values.state().get();
-        List<String> read = embedded.settings().profiles(profiles);
         Predicate<String> isRead = name -> ParsedName.of(name).isReadWith(read);
         List<String> unlisted = first.properties().keySet().stream().filter(isRead.and(unlistedNames)).toList();
         if (!unlisted.isEmpty()) {

@@ -52,11 +52,16 @@ public final class PropertyOwners {
         return dot < 0 || InternalNames.contain(example) ? null : of(example);
     }
 
-    /** The applications that have properties. It skips to {@code %name/}, because '/' sorts directly after '.'. */
+    /** The applications that have properties. It takes one step for each. */
     public static Stream<String> applicationsIn(NavigableMap<String, Property> properties) {
         return Stream.iterate(properties.ceilingKey("%"), name -> name != null && name.startsWith("%"),
-                name -> properties.higherKey(name.contains(".") ? name.substring(0, name.indexOf('.')) + '/' : name))
+                name -> properties.higherKey(afterProfileOf(name)))
                 .filter(name -> !InternalNames.contain(name)).map(PropertyOwners::of).filter(it -> !it.equals(SHARED));
+    }
+
+    /** {@code %orders/} for {@code %orders.x}: it sorts after all names of that profile, because '/' follows '.'. */
+    public static String afterProfileOf(String name) {
+        return name.contains(".") ? name.substring(0, name.indexOf('.')) + '/' : name;
     }
 
     /** Whether {@code stored} begins with {@code prefix}, or is a plan, proposal, token or webhook for names that do. */

@@ -146,6 +146,14 @@ public interface RaftConfigSettings {
     @WithDefault("270")
     int ordinal();
 
+    /**
+     * Whether `Config.getPropertyNames()` lists the stored properties of other applications, such as `%orders.x`. If it does,
+     * this node goes through all stored names whenever an application adds or removes one. Set `false` on the members of a
+     * store with many applications, as the ready-made store does. This does not affect the HTTP API or `ConfigStore`.
+     */
+    @WithDefault("true")
+    boolean listOtherApplications();
+
     /** Which properties are protected, secret, or must be tried first. */
     Names names();
 

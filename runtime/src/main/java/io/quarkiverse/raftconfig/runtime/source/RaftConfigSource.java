@@ -54,7 +54,7 @@ public final class RaftConfigSource implements ConfigSource {
 
     private final Supplier<StateWithTrial> state;
     private final Predicate<String> protectedNames;
-    private final Predicate<String> unlistedNames;
+    private final ListedNames listed;
     private final Executor background;
     private final Map<String, Boolean> verdicts = new ConcurrentHashMap<>();
     private final Reads reads = new Reads();
@@ -75,23 +75,23 @@ public final class RaftConfigSource implements ConfigSource {
     /** For an application without a name. */
     public RaftConfigSource(Supplier<StateWithTrial> state, Predicate<String> protectedNames,
             Predicate<String> unlistedNames, CollectionSyntax syntax, int ordinal, boolean expressions, Executor background) {
-        this(state, protectedNames, unlistedNames, syntax, null, ordinal, expressions, background, TimeLimits.PRODUCTION);
+        this(state, protectedNames, new ListedNames(null, unlistedNames), syntax, null, ordinal, expressions, background,
+                TimeLimits.PRODUCTION);
     }
 
     /**
      * @param state returns the applied state, without blocking
      * @param protectedNames true for protected names
-     * @param unlistedNames true for names that are not listed, though a lookup returns their values
      * @param own null if the application has no name. Otherwise the configuration needs a {@link NameListingInterceptor}
      * @param expressions whether the application's configuration expands expressions (MP Config §5.1.4)
      * @param background runs slow tasks, so that readers don't wait; it may drop a task, and must not throw
      */
-    public RaftConfigSource(Supplier<StateWithTrial> state, Predicate<String> protectedNames, Predicate<String> unlistedNames,
+    public RaftConfigSource(Supplier<StateWithTrial> state, Predicate<String> protectedNames, ListedNames listed,
             CollectionSyntax syntax, @Nullable OwnProperties own, int ordinal, boolean expressions, Executor background,
             TimeLimits limits) {
         this.state = state;
         this.protectedNames = protectedNames;
-        this.unlistedNames = unlistedNames;
+        this.listed = listed;
         this.ordinal = ordinal;
         this.expressions = expressions;
         this.background = background;
@@ -123,7 +123,7 @@ public final class RaftConfigSource implements ConfigSource {
         }
         Index index = newestIndex;
         if (index.state == now) {
-            return index.values.get(propertyName);
+            return listed.includeOwnerOf(propertyName) ? index.values.get(propertyName) : valueIn(now, propertyName);
         }
         if (reads.of(now) && indexing.compareAndSet(false, true)) {
             background.execute(this::index);
@@ -163,7 +163,9 @@ public final class RaftConfigSource implements ConfigSource {
             return ofApplication;
         }
         BothForms known = bothForms;
-        return known.areOf(state) && !known.properties.contains(property.name()) ? null : syntax.inFrontOf(property, state);
+        boolean hasOneForm = known.areOf(state) && listed.includeOwnerOf(property.name())
+                && !known.properties.contains(property.name());
+        return hasOneForm ? null : syntax.inFrontOf(property, state);
     }
 
     /** Searched once after each change of names, by the thread that reads them. */
@@ -172,7 +174,7 @@ public final class RaftConfigSource implements ConfigSource {
         if (known.areOf(state)) {
             return known.properties;
         }
-        Set<String> found = syntax.inBothForms(state.properties());
+        Set<String> found = syntax.inBothForms(listed.ofOwners(state.properties()));
         // The result for NOTHING would evict that for the real state.
         if (state instanceof StateWithTrial seen && state != NOTHING) {
             bothForms = new BothForms(seen.version(), found);
@@ -232,12 +234,12 @@ public final class RaftConfigSource implements ConfigSource {
 
     private Set<String> names(ApplicationState state) {
         Set<String> names = shownIn(state).keySet();
-        names.removeIf(unlistedNames);
+        names.removeIf(listed.unmapped());
         return Collections.unmodifiableSet(names);
     }
 
     private Map<String, Property> shownIn(ApplicationState state) {
-        Map<String, Property> shown = new HashMap<>(state.properties());
+        Map<String, Property> shown = listed.ofOwners(state.properties());
         shown.keySet().removeIf(this::isHidden);
         syntax.hidden(inBothForms(state), state.properties()).forEach(shown::remove);
         OwnProperties ofApplication = own;
@@ -433,7 +435,8 @@ public final class RaftConfigSource implements ConfigSource {
     }
 
     /**
-     * The properties of lists and maps that are there in both forms, for all states with the same names. It keeps none of these
+     * The listed properties of lists and maps that are there in both forms, for all states with the same names. It keeps none
+     * of these
      * states, which would use memory.
      */
     private record BothForms(StateWithTrial.Version version, Set<String> properties) {

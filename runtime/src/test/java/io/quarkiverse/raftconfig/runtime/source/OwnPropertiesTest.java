@@ -2,11 +2,14 @@ package io.quarkiverse.raftconfig.runtime.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -14,10 +17,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import com.sun.management.ThreadMXBean;
+
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.properties.state.States;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -33,6 +40,7 @@ class OwnPropertiesTest {
 
     private final ConfigState state = new ConfigState();
     private long index;
+    private ListedNames listed = ListedNames.ALL;
 
     private record Application(RaftConfigSource source, SmallRyeConfig config) {
         OverrideResolver.Winner winner(String stored) {
@@ -180,6 +188,61 @@ class OwnPropertiesTest {
         assertThat(orders.winner("bank.uri").name()).isEqualTo("%orders.bank.url");
     }
 
+    @Test
+    void theNamesOfOtherApplicationsAreListedUnlessTheyAreLeftOut() {
+        // given applications whose names sort directly before and after that of orders
+        putAll("a=1 %prod.b=1 %dev.c=1 %orders.d=1 %eu.e=1 %order.x=1 %orders-2.x=1 %orders-2.y=1 %orders2.x=1 %z.x=1");
+        assertThat(start(true, "prod,eu", Map.of(), Map.of()).config.getPropertyNames()).containsExactlyInAnyOrder("a", "b",
+                "%dev.c", "d", "e", "%order.x", "%orders-2.x", "%orders-2.y", "%orders2.x", "%z.x");
+
+        // when
+        leaveOutOtherApplications();
+
+        // then
+        assertThat(start(true, "prod,eu", Map.of(), Map.of()).config.getPropertyNames()).containsExactlyInAnyOrder("a", "b",
+                "%dev.c", "d", "e");
+    }
+
+    /** Responses of the HTTP API say what hides a property, also for other applications. */
+    @Test
+    void aLookupFindsWhatIsLeftOutInTheFormThatWasWrittenLast() {
+        leaveOutOtherApplications();
+        putAll("%billing.tags[0]=old %billing.tags=new");
+        RaftConfigSource source = start().source;
+
+        assertThat(source.getValue("%billing.tags")).isEqualTo("new");
+        assertThat(source.getValue("%billing.tags[0]")).isNull();
+        assertThat(source.hiddenBy("%billing.tags[0]")).isEqualTo("%billing.tags");
+    }
+
+    @Test
+    void aNewNameCostsNoMoreBesideManyPropertiesThatAreLeftOut() {
+        leaveOutOtherApplications();
+        IntStream.range(0, 10).forEach(application -> put("%app-" + application + ".x", "1"));
+        long besideFew = bytesOfRefresh("%orders.a");
+
+        IntStream.range(0, 5_000).forEach(it -> put("%app-" + it % 10 + ".x" + it, "1"));
+
+        assertThat(bytesOfRefresh("%orders.b")).isPositive().isLessThan(2 * besideFew);
+    }
+
+    /** What this thread allocates to take up the names after {@code added} was stored. */
+    private long bytesOfRefresh(String added) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        Application orders = start();
+        put(added, "1");
+        StateWithTrial now = States.seen(state);
+        long before = threads.getCurrentThreadAllocatedBytes();
+        orders.source.refreshNames(now, orders.config);
+        long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+        assertThat(orders.config.getPropertyNames()).contains(ParsedName.of(added).withoutProfile());
+        return bytes;
+    }
+
+    private void leaveOutOtherApplications() {
+        listed = new ListedNames(PropertyOwners.readWith(Stream.of("orders", "prod", "eu")), name -> false);
+    }
+
     private Application start() {
         return start(true, "prod", Map.of(), Map.of());
     }
@@ -188,7 +251,7 @@ class OwnPropertiesTest {
         List<String> active = List.of(profiles.split(","));
         List<String> setting = List.of("%orders.bank.url", "%orders.bank.uri");
         OwnProperties own = new OwnProperties("orders", active, SYNTAX, name -> setting.contains(name) ? setting : List.of());
-        RaftConfigSource source = new RaftConfigSource(States.seenIn(state), name -> false, name -> false, SYNTAX,
+        RaftConfigSource source = new RaftConfigSource(States.seenIn(state), name -> false, listed, SYNTAX,
                 hasName ? own : null, 270, true, Runnable::run, new TimeLimits(30));
         NameListingInterceptor interceptor = new NameListingInterceptor();
         interceptor.protects(source);

@@ -82,6 +82,7 @@ class NamedApplicationTest {
     static final QuarkusUnitTest APPLICATION = Logins.required(new QuarkusUnitTest()
             .withApplicationRoot(jar -> jar.addClasses(Imports.class, Logins.class))
             .overrideConfigKey("quarkus.raft-config.application", "orders")
+            .overrideConfigKey("quarkus.raft-config.list-other-applications", "false")
             .overrideConfigKey("quarkus.raft-config.live", "safe")
             .overrideConfigKey("quarkus.raft-config.names.approval", "limit")
             .overrideConfigKey("quarkus.raft-config.names.trial", "tried")
@@ -190,6 +191,15 @@ class NamedApplicationTest {
                 .body("properties.effective", contains(true, true)).extract().path("next");
         by("ann").get(API + "applications/orders/effective?after=" + next).then().body("properties.effective", contains(false))
                 .body("properties.shadowedBy.name", contains("%orders.banner"));
+    }
+
+    @Test
+    void theNamesOfOtherApplicationsAreNotListedButCanBeLookedUp() {
+        write(Map.of("shared", "1", "%test.profiled", "2", "%orders.own", "3", "%billing.other", "4"));
+
+        assertThat(config.getPropertyNames()).contains("shared", "profiled", "own").doesNotContain("%billing.other");
+        assertThat(config.getValue("%billing.other", String.class)).isEqualTo("4");
+        by("ann").get(API + "properties").then().body("properties.name", hasItem("%billing.other"));
     }
 
     @Test

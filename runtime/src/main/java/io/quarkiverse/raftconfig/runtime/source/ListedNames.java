@@ -1,0 +1,45 @@
+package io.quarkiverse.raftconfig.runtime.source;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
+
+/**
+ * Says which stored names a {@link RaftConfigSource} lists. A lookup also finds the others.
+ *
+ * @param owners the {@link PropertyOwners} whose names are listed; null for all
+ * @param unmapped true for names that a mapping would reject as unknown. They are not listed, whoever owns them
+ */
+public record ListedNames(@Nullable Set<String> owners, Predicate<String> unmapped) {
+    public static final ListedNames ALL = new ListedNames(null, name -> false);
+
+    boolean includeOwnerOf(String name) {
+        return owners == null || owners.contains(PropertyOwners.of(name));
+    }
+
+    /** A new map with the properties of the {@link #owners}. It takes one step for each other application. */
+    Map<String, Property> ofOwners(NavigableMap<String, Property> properties) {
+        if (owners == null) {
+            return new HashMap<>(properties);
+        }
+        Map<String, Property> owned = new HashMap<>();
+        Map.Entry<String, Property> next = properties.ceilingEntry("");
+        while (next != null) {
+            String name = next.getKey();
+            if (includeOwnerOf(name)) {
+                owned.put(name, next.getValue());
+                next = properties.higherEntry(name);
+            } else {
+                next = properties.higherEntry(PropertyOwners.afterProfileOf(name));
+            }
+        }
+        return owned;
+    }
+}
