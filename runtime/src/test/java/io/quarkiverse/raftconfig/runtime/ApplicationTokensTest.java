@@ -380,7 +380,7 @@ class ApplicationTokensTest {
                 new FeedFrame.Ask(1, 60_000, new FeedRequest.Check(billing, Bytes.EMPTY, null)),
                 new FeedFrame.Try(1, FeedFrame.Step.ALL, revision, List.of(), List.of(), change, null),
                 new FeedFrame.Part(true, change),
-                new FeedFrame.Alive(cluster, 9, 9, 9, 0, List.of(), List.of()), new FeedFrame.Refer(List.of("a:1")),
+                new FeedFrame.Alive(cluster, 9, 9, 9, 0, List.of(), List.of(), true), new FeedFrame.Refer(List.of("a:1")),
                 new FeedFrame.Rejected(),
                 new FeedFrame.Follow(2, "127.0.0.1:1", true))) {
             try (FrameClient client = new FrameClient(SecretCredentials.of(token), port)) {

@@ -103,7 +103,8 @@ public sealed interface FeedFrame {
     }
 
     /**
-     * From a follower, at most once a second after changes: the instances on it and below it. Between members, an empty one
+     * From a follower, at most once a second, if the {@link KnownCensus} is wrong: the instances on it and below it. Between
+     * members, an empty one
      * asks for that of the other member. Nodes of an earlier version ignore it.
      *
      * @param builds has {@link ApplicationBuild#UNKNOWN} for the instances that don't report
@@ -169,9 +170,10 @@ public sealed interface FeedFrame {
      * @param ageMillis for how long nobody has confirmed that the state of the source is the current one
      * @param path the source, its source, and so on, without the member at the end: empty for a member
      * @param formerClusters those that the cluster has replaced, by a recovery or a restore, as far as the source knows
+     * @param updatesCensus whether the source applies each {@link Report} to the last {@link Census}. Earlier versions don't
      */
     record Alive(ClusterId cluster, long revision, long hash, long lastApplied, long ageMillis,
-            List<Long> path, List<ClusterId> formerClusters) implements FeedFrame {
+            List<Long> path, List<ClusterId> formerClusters, boolean updatesCensus) implements FeedFrame {
         public Alive {
             path = List.copyOf(path);
             formerClusters = List.copyOf(formerClusters);

@@ -115,11 +115,7 @@ public final class FeedFrameCodec {
                     (out, it) -> out.i64(it.id()).i64(it.timeoutMillis()).field(it.request(), REQUESTS::write),
                     (in, version) -> new FeedFrame.Ask(in.i64(), timeout(in), REQUESTS.read(in, version)))
             .add(5, FeedFrame.Alive.class,
-                    (out, it) -> out.field(it.cluster(), FieldCodec::writeClusterId).i64(it.revision()).i64(it.hash())
-                            .i64(it.lastApplied()).i64(it.ageMillis()).all(it.path(), ByteWriter::i64)
-                            .all(it.formerClusters(), FieldCodec::writeClusterId),
-                    in -> new FeedFrame.Alive(FieldCodec.readClusterId(in), in.natural(), in.i64(), in.natural(), in.natural(),
-                            in.all(8, ByteReader::i64), in.all(16, FieldCodec::readClusterId)))
+                    FeedFrameCodec::write, FeedFrameCodec::alive)
             .add(6, FeedFrame.Refer.class, (out, it) -> out.all(it.addresses(), ByteWriter::string),
                     in -> new FeedFrame.Refer(in.all(4, ByteReader::string)))
             .add(7, FeedFrame.Part.class, (out, it) -> out.flag(it.last()).bytes(it.bytes()),
@@ -214,6 +210,8 @@ public final class FeedFrameCodec {
             return check.checkRequest() != null;
         } else if (frame instanceof FeedFrame.Follow follow) {
             return follow.servesHolders();
+        } else if (frame instanceof FeedFrame.Alive alive) {
+            return alive.updatesCensus();
         } else if (frame instanceof FeedFrame.Try request) {
             return request.about() != null;
         } else if (frame instanceof FeedFrame.Tried tried) {
@@ -358,6 +356,20 @@ public final class FeedFrameCodec {
         if (!awaited.stale().isEmpty()) {
             out.all(awaited.stale(), ApplicationCodec::write);
         }
+    }
+
+    private static void write(ByteWriter out, FeedFrame.Alive alive) {
+        out.field(alive.cluster(), FieldCodec::writeClusterId).i64(alive.revision()).i64(alive.hash()).i64(alive.lastApplied())
+                .i64(alive.ageMillis()).all(alive.path(), ByteWriter::i64)
+                .all(alive.formerClusters(), FieldCodec::writeClusterId);
+        if (alive.updatesCensus()) {
+            out.flag(true);
+        }
+    }
+
+    private static FeedFrame.Alive alive(ByteReader in, int version) {
+        return new FeedFrame.Alive(FieldCodec.readClusterId(in), in.natural(), in.i64(), in.natural(), in.natural(),
+                in.all(8, ByteReader::i64), in.all(16, FieldCodec::readClusterId), version >= EXTENDED && in.flag());
     }
 
     private static void write(ByteWriter out, FeedFrame.Builds announced) {

@@ -22,6 +22,7 @@ final class FeedSource {
     /** When it last sent a frame. */
     long receivedAtMillis;
     List<Long> path = List.of();
+    boolean updatesCensus;
 
     FeedSource(long link, long dialledAtMillis) {
         this.link = link;
@@ -44,6 +45,7 @@ final class FeedSource {
         receivedAtMillis = now;
         revision = alive.revision();
         path = alive.path();
+        updatesCensus = alive.updatesCensus();
         return isOther;
     }
 }

@@ -45,7 +45,7 @@ public final class FollowerCensus {
         FeedFrame.Report total = new FeedFrame.Report(1, 0);
         FeedFrame.Builds announced;
         OutdatedInstances outdated = OutdatedInstances.NONE;
-        FeedFrame.Census instances = FeedFrame.Census.EMPTY;
+        KnownCensus known = KnownCensus.NONE;
         /** Of the direct follower. */
         @Nullable
         InstanceStart start;
@@ -62,14 +62,14 @@ public final class FollowerCensus {
         }
 
         FeedFrame.Census instances() {
-            // A holder sends no census for a revision that has nothing for it, but it reports each one.
+            // A holder counts as current if the later revisions have nothing for it, even before it reports them.
             return instancesOrUnknown()
                     .map(it -> feed.withCredentials(feed.filter == null ? it : it.at(total().lowestRevision())));
         }
 
         /** A follower of an earlier version reports only how many there are. */
         private FeedFrame.Census instancesOrUnknown() {
-            return total.followers() == 0 || !instances.builds().isEmpty() ? instances
+            return total.followers() == 0 || !known.last().builds().isEmpty() ? known.instances()
                     : FeedFrame.Census.of(ApplicationBuild.UNKNOWN,
                             BuildInstances.of(total.followers(), total.lowestRevision()));
         }
@@ -104,6 +104,7 @@ public final class FollowerCensus {
         }
         if (frame instanceof FeedFrame.Report report) {
             subtree.total = report;
+            subtree.known = subtree.known.after(report);
         } else if (frame instanceof FeedFrame.Builds announced) {
             subtree.announced = new FeedFrame.Builds(
                     List.copyOf(ApplicationBuild.limited(announced.builds().stream().limit(mayServe ? Long.MAX_VALUE : 1))),
@@ -114,7 +115,7 @@ public final class FollowerCensus {
             subtree.outdated = mayServe ? pending.outdated() : OutdatedInstances.of(pending.outdated().byName().keySet());
             outdated = null;
         } else if (frame instanceof FeedFrame.Census census) {
-            subtree.instances = mayServe ? census : firstInstance(census);
+            subtree.known = KnownCensus.of(mayServe ? census : firstInstance(census));
         } else if (frame instanceof FeedFrame.Starts reported) {
             if (reported.own() != null) {
                 subtree.start = reported.own();

@@ -97,8 +97,7 @@ final class FollowerFeed {
         confirmedAtMillis = status.confirmedAtMillis();
         aliveAtMillis = now;
         return new FeedFrame.Alive(status.cluster(), state.revision(), state.propertiesHash(), state.lastApplied(),
-                Math.max(0, now - confirmedAtMillis), status.path(),
-                status.formerClusters());
+                Math.max(0, now - confirmedAtMillis), status.path(), status.formerClusters(), true);
     }
 
     private boolean begin(DeltaEncoder current, PublishedState state) {

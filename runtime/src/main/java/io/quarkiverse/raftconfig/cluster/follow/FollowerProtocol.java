@@ -84,12 +84,11 @@ public final class FollowerProtocol {
     private BuildInstances ownCondition = BuildInstances.of(1, 0);
     /** What the source knows of old values on this node and below it. */
     private OutdatedInstances reportedOutdated = OutdatedInstances.NONE;
-    private FeedFrame.Census counted = FeedFrame.Census.EMPTY;
+    /** What the source knows of the condition of the builds. */
+    private KnownCensus counted = KnownCensus.NONE;
     private long countedAtMillis;
-    /** The revision of this node in {@link #counted}. */
+    /** The revision of this node at {@link #countedAtMillis}. */
     private long countedRevision;
-    /** The cluster of {@link #countedRevision}; null if the source has no census. */
-    private @Nullable ClusterId countedCluster;
     private @Nullable InstanceStart ownStart;
     /** The cluster whose revision {@link #ownStart} has. */
     private @Nullable ClusterId clusterAtStart;
@@ -296,8 +295,7 @@ public final class FollowerProtocol {
         reportedAtMillis = now - FeedTiming.ALIVE_MILLIS;
         announced = null;
         reportedOutdated = OutdatedInstances.NONE;
-        counted = FeedFrame.Census.EMPTY;
-        countedCluster = null;
+        counted = KnownCensus.NONE;
         isStartReported = false;
         reportedStarts = 0;
         onAlive(now, upstream, alive);
@@ -472,39 +470,33 @@ public final class FollowerProtocol {
             reported = below;
             reportedAtMillis = now;
             sendUp(upstream, List.of(below));
+            if (upstream.updatesCensus) {
+                counted = counted.after(below);
+            }
             OutdatedInstances outdated = feedProtocol.census().outdated().and(ownCondition.outdated());
             if (!outdated.equals(reportedOutdated)) {
                 reportedOutdated = outdated;
                 sendUp(upstream, List.of(new FeedFrame.Pending(outdated)));
             }
-            count(now, upstream, isUnchangedSinceLastCensus(upstream) ? countedRevision : revision);
+            count(now, upstream, revision);
         }
     }
 
-    /**
-     * Whether this is a holder for which the revisions since its last census had nothing. Its source knows that too
-     * ({@link FollowerFeed#effectiveRevision}). So a write makes only its readers send a census.
-     */
-    private boolean isUnchangedSinceLastCensus(FeedSource upstream) {
-        FeedStatus status = feedStatus();
-        return status != null && countedRevision > 0 && status.cluster().equals(upstream.cluster)
-                && status.cluster().equals(countedCluster) && status.state().isUnchangedSince(countedRevision);
-    }
-
     private void count(long now, FeedSource to, long revision) {
-        boolean isDue = counted.builds().isEmpty() ? !own.equals(ApplicationBuild.UNKNOWN)
+        boolean isDue = counted.last().builds().isEmpty() ? !own.equals(ApplicationBuild.UNKNOWN)
                 : now - countedAtMillis >= FeedTiming.ALIVE_MILLIS;
         if (isDue) {
+            // What this node had a second ago should have reached all its followers.
+            long settled = to.updatesCensus ? countedRevision : Long.MAX_VALUE;
             countedAtMillis = now;
             countedRevision = revision;
-            countedCluster = to.cluster;
             // The source knows the credentials of a node that does not serve.
             BuildInstances single = ownCondition.single(revision);
             FeedFrame.Census census = FeedFrame.Census.sum(Stream.of(
                     FeedFrame.Census.of(own, settings.address() == null ? single : single.using(BuildInstances.PEER)),
                     feedProtocol.census().instances()));
-            if (!census.equals(counted)) {
-                counted = census;
+            if (!counted.matchesUpTo(settled, census)) {
+                counted = KnownCensus.of(census);
                 sendUp(to, List.of(census));
             }
         }

@@ -1,12 +1,15 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.SessionCommand;
@@ -152,6 +155,22 @@ final class Checks {
             }
             tree.time.passMillis(100);
         }
+    }
+
+    /** After {@link #healed}: the members learn that each build has the newest revision. Counts lag while followers move. */
+    void allBuildsAreCurrent(long withinMillis) {
+        long end = tree.now() + withinMillis;
+        while (!revisionsOfBuilds().equals(Set.of(tree.truth.living().newest().revision()))) {
+            if (tree.now() > end) {
+                throw new AssertionError("seed " + tree.seed + ": the census has the revisions " + revisionsOfBuilds());
+            }
+            tree.time.passMillis(100);
+        }
+    }
+
+    private Set<Long> revisionsOfBuilds() {
+        return tree.members.stream().flatMap(member -> member.feedProtocol.census().instances().builds().values().stream())
+                .map(BuildInstances::lowestRevision).collect(Collectors.toSet());
     }
 
     /** How many followers are behind, in a ring, or without a source. */

@@ -90,10 +90,12 @@ class FeedFrameCodecTest {
                 "00 02 04 00000017 0000000000000008 0000000000000009 02 00000002 0a0b");
         golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Await(7)),
                 "00 01 04 00000019 0000000000000008 0000000000000009 03 0000000000000007");
-        golden.put(new FeedFrame.Alive(CLUSTER, 7, -2, 9, 250, List.of(5L, -1L), List.of(CLUSTER)), "00 01 05 00000058 "
+        golden.put(new FeedFrame.Alive(CLUSTER, 7, -2, 9, 250, List.of(5L, -1L), List.of(CLUSTER), false), "00 01 05 00000058 "
                 + PLACE_HEX
                 + " fffffffffffffffe 0000000000000009 00000000000000fa 00000002 0000000000000005 ffffffffffffffff 00000001 "
                 + CLUSTER_HEX);
+        golden.put(new FeedFrame.Alive(CLUSTER, 7, -2, 9, 250, List.of(), List.of(), true), "00 02 05 00000039 " + PLACE_HEX
+                + " fffffffffffffffe 0000000000000009 00000000000000fa 00000000 00000000 01");
         golden.put(new FeedFrame.Refer(List.of("a:1")), "00 01 06 0000000b 00000001 00000003 613a31");
         golden.put(new FeedFrame.Part(true, BYTES), "00 01 07 00000007 01 00000002 0a0b");
         golden.put(new FeedFrame.Answer(8, new FeedResponse.Written(CLUSTER_REVISION, BYTES, CombinedCheckResults.NOT_ASKED)),

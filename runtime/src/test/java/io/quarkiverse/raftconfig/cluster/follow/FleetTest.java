@@ -88,7 +88,7 @@ class FleetTest {
             assertThat(traffic.frames(Traffic.EMPTY_STEP)).isEqualTo(holders - readers);
             assertThat(traffic.frames("Ask")).isBetween((long) builds.size(), (long) builds.size() * mostHops());
             assertThat(traffic.frames("Answer")).isEqualTo(traffic.frames("Ask"));
-            assertThat(traffic.frames("Census")).isLessThanOrEqualTo(readers + serving * SETTLE_MILLIS / 1_000);
+            assertThat(traffic.frames("Census")).isZero();
             tree.checks.healed(0);
             assertThat(tree.members.stream().flatMap(it -> it.feedProtocol.census().instances().builds().values().stream()))
                     .as("each build counts as current, also without a new census")
@@ -112,6 +112,7 @@ class FleetTest {
             });
 
             assertThat(traffic.frames("Part")).isEqualTo((long) writes * (Fleet.INSTANCES + serving));
+            assertThat(traffic.frames("Census")).isZero();
             assertThat(traffic.frames(Traffic.EMPTY_STEP)).isLessThanOrEqualTo(traffic.frames("Alive"))
                     .isLessThanOrEqualTo(3L * holders);
         }

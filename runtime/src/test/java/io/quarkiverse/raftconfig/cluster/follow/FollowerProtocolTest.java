@@ -9,6 +9,8 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
@@ -28,6 +30,7 @@ class FollowerProtocolTest {
     private FollowerProtocol followerProtocol = started();
     private final ConfigState source = new ConfigState();
     private long now = 1_000;
+    private boolean sourceUpdatesCensus = true;
 
     @Test
     void dialsAndTakesTheStateOfTheFirstThatAcceptsIt() {
@@ -84,7 +87,8 @@ class FollowerProtocolTest {
         long self = feedStatus().path().get(0);
 
         // when it turns out that its source gets the state from the follower itself
-        FollowEffects effects = step(received(1, new FeedFrame.Alive(OURS, 1, hash(), 1, 0, List.of(7L, self), List.of())));
+        FollowEffects effects = step(
+                received(1, new FeedFrame.Alive(OURS, 1, hash(), 1, 0, List.of(7L, self), List.of(), true)));
 
         // then it leaves
         assertThat(effects.close()).containsExactly(new FollowEffects.Close(1, Reason.RING));
@@ -170,7 +174,7 @@ class FollowerProtocolTest {
         now += FeedTiming.AGE_MILLIS_MAX + 1;
 
         // and as long as the other one is empty, because a restore may follow
-        FeedFrame.Alive empty = new FeedFrame.Alive(OTHER, 0, 0, 1, 0, List.of(), List.of());
+        FeedFrame.Alive empty = new FeedFrame.Alive(OTHER, 0, 0, 1, 0, List.of(), List.of(), true);
         assertThat(meet(empty).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.OTHER_CLUSTER);
         assertThat(meet(alive(OTHER, 0)).close()).isEmpty();
 
@@ -194,7 +198,7 @@ class FollowerProtocolTest {
         follow(OURS);
 
         // when it meets the other one, which knows that it has replaced the first
-        FeedFrame.Alive other = new FeedFrame.Alive(OTHER, 1, hash(), 1, 0, List.of(), List.of(OURS));
+        FeedFrame.Alive other = new FeedFrame.Alive(OTHER, 1, hash(), 1, 0, List.of(), List.of(OURS), true);
         now += 3_600_000;
         step(received(lastDialled, alive(OURS, 0)));
 
@@ -273,6 +277,103 @@ class FollowerProtocolTest {
                 .containsExactly(FeedResponse.FailureCause.OUTCOME_UNKNOWN, FeedResponse.FailureCause.UNAVAILABLE);
     }
 
+    @Test
+    void aWriteThatReachesAllNeedsNoNewCensus() {
+        FollowerCensus above = followWithOneBelow();
+
+        for (long revision = 2; revision < 6; revision++) {
+            // when the one below gets each write a second later than this node
+            write();
+            step(received(lastDialled, wholeState()));
+            assertThat(passASecond(above)).isEmpty();
+            feedProtocol.received(now, 1, new FeedFrame.Report(1, revision), FollowerIdentity.PEER);
+            assertThat(passASecond(above)).isEmpty();
+
+            // then the source knows that from the reports alone
+            assertThat(revisionsIn(above)).containsExactly(revision, revision);
+        }
+    }
+
+    @Test
+    void aCensusShowsWhichBuildStaysBehind() {
+        FollowerCensus above = followWithOneBelow();
+
+        // when the one below does not get a write
+        write();
+        step(received(lastDialled, wholeState()));
+        passASecond(above);
+
+        // then one census follows
+        assertThat(passASecond(above)).hasSize(1);
+        assertThat(revisionsIn(above)).containsExactly(1L, 2L);
+        assertThat(passASecond(above)).isEmpty();
+    }
+
+    @Test
+    void aCensusLowersARevisionThatReportsHaveRaised() {
+        // given a source that knows from a report that all have the revision 2
+        FollowerCensus above = followWithOneBelow();
+        write();
+        step(received(lastDialled, wholeState()));
+        feedProtocol.received(now, 1, new FeedFrame.Report(1, 2), FollowerIdentity.PEER);
+        passASecond(above);
+        assertThat(revisionsIn(above)).containsExactly(2L, 2L);
+
+        // when an instance with an earlier one takes the place of the one below
+        feedProtocol.closed(now, 1);
+        acceptBilling(2);
+        passASecond(above);
+
+        // then
+        assertThat(revisionsIn(above)).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void aSourceOfAnEarlierVersionGetsACensusAfterEachWrite() {
+        sourceUpdatesCensus = false;
+        FollowerCensus above = followWithOneBelow();
+
+        write();
+        step(received(lastDialled, wholeState()));
+        feedProtocol.received(now, 1, new FeedFrame.Report(1, 2), FollowerIdentity.PEER);
+
+        assertThat(passASecond(above)).singleElement().satisfies(census -> assertThat(census.builds().values())
+                .extracting(BuildInstances::lowestRevision).containsExactly(2L, 2L));
+    }
+
+    /** This node runs orders, and serves billing. Both have the revision 1. Returns what the source knows of them. */
+    private FollowerCensus followWithOneBelow() {
+        follow(OURS);
+        acceptBilling(1);
+        followerProtocol.runs(new ApplicationBuild("orders", "1", List.of()));
+        FollowerCensus above = new FollowerCensus();
+        above.add(new FollowerFeed(now, 1, new FeedFrame.Follow(1, "me:1"), FollowerIdentity.PEER));
+        assertThat(passASecond(above)).hasSize(1);
+        return above;
+    }
+
+    /** Its instance has the revision 1. */
+    private void acceptBilling(long link) {
+        for (FeedFrame frame : List.of(new FeedFrame.Follow(link, null), new FeedFrame.Report(1, 1),
+                FeedFrame.Census.of(new ApplicationBuild("billing", "1", List.of()), BuildInstances.of(1, 1)))) {
+            feedProtocol.received(now, link, frame, FollowerIdentity.PEER);
+        }
+    }
+
+    /** Gives the frames of this node to {@code above}, and returns the censuses among them. */
+    private List<FeedFrame.Census> passASecond(FollowerCensus above) {
+        now += FeedTiming.ALIVE_MILLIS;
+        List<FeedFrame> sent = step(received(lastDialled, alive(OURS, 0))).send().stream().map(FollowEffects.Send::frame)
+                .toList();
+        sent.forEach(frame -> above.received(now, 1, frame, true));
+        return sent.stream().filter(FeedFrame.Census.class::isInstance).map(FeedFrame.Census.class::cast).toList();
+    }
+
+    /** Those of billing and of orders. */
+    private static List<Long> revisionsIn(FollowerCensus census) {
+        return census.instances().builds().values().stream().map(BuildInstances::lowestRevision).toList();
+    }
+
     private long lastDialled;
 
     /** With the state that {@link #feedProtocol} has. */
@@ -307,7 +408,7 @@ class FollowerProtocolTest {
 
     private FeedFrame.Alive alive(ClusterId cluster, long ageMillis) {
         return new FeedFrame.Alive(cluster, source.published().revision(), hash(), source.published().lastApplied(), ageMillis,
-                List.of(), List.of());
+                List.of(), List.of(), sourceUpdatesCensus);
     }
 
     private long hash() {

@@ -67,6 +67,7 @@ class FollowersTest {
         tree.time.passMillis(10_000);
         tree.change();
         tree.checks.healed(60_000);
+        tree.checks.allBuildsAreCurrent(10_000);
         tree.checks.allApplicationsAnswer();
         return tree.counts;
     }
