@@ -42,14 +42,14 @@ record SourceReadyPhase(EmbeddedNode embedded, Schema schema, ConfigBuilderSetti
 
     /**
      * @param profiles that are active
-     * @param unlistedNames true for names that are hidden from the application
+     * @param unmappedNames true for names that a mapping would reject as unknown
      * @param expressions whether the application's configuration expands expressions
      * @throws ConfigurationException if {@code startup.values} names a revision that this node does not have
      */
     static SourceReadyPhase of(EmbeddedNode embedded, Schema schema, ConfigBuilderSettings builderSettings,
             ConfigReadTracker reads,
             List<String> profiles,
-            Predicate<String> unlistedNames, boolean expressions) {
+            Predicate<String> unmappedNames, boolean expressions) {
         RaftConfigSettings settings = embedded.settings().mapping();
         ApplicationStateProvider view = new ApplicationStateProvider(embedded.node(), embedded.encryption(),
                 embedded::onNotifier);
@@ -62,12 +62,12 @@ record SourceReadyPhase(EmbeddedNode embedded, Schema schema, ConfigBuilderSetti
                 .map(name -> new OwnProperties(name, profiles, syntax, embedded.nameRules()::namesOfSetting)).orElse(null);
         List<String> read = embedded.settings().profiles(profiles);
         ListedNames listed = new ListedNames(settings.listOtherApplications() ? null : PropertyOwners.readWith(read.stream()),
-                unlistedNames);
+                unmappedNames);
         RaftConfigSource source = new RaftConfigSource(values.state(), embedded.nameRules()::isProtected, listed, syntax, own,
                 settings.ordinal(), expressions, embedded::onNotifier, embedded.node().limits());
         StateWithTrial first = values.state().get();
         Predicate<String> isRead = name -> ParsedName.of(name).isReadWith(read);
-        List<String> unlisted = first.properties().keySet().stream().filter(isRead.and(unlistedNames)).toList();
+        List<String> unlisted = first.properties().keySet().stream().filter(isRead.and(unmappedNames)).toList();
         if (!unlisted.isEmpty()) {
             RaftConfigLog.LOG.notMapped(embedded.id(), unlisted.size(), unlisted.get(0));
         }

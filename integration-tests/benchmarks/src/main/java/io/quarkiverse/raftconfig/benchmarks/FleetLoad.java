@@ -54,7 +54,10 @@ final class FleetLoad {
             });
             try {
                 for (int size : sizes) {
+                    long begun = System.nanoTime();
                     grow(store, followers, size);
+                    out.printf(Locale.ROOT, "%,d followers, and %d that serve, after %d s%n", nodes.size(), serving.size(),
+                            Duration.ofNanos(System.nanoTime() - begun).toSeconds());
                     measure(store);
                 }
             } finally {
@@ -77,7 +80,7 @@ final class FleetLoad {
                 FollowerNode node = followers.start(nodes.size(), false, token);
                 node.runs(new ApplicationsLoad.Accepting(new ApplicationBuild(name, "build-" + i % 2, List.of(name, "prod"))));
                 nodes.add(node);
-                // A few at a time, because one thread computes all their handshakes.
+                // A few at a time, because a source begins only 50 handshakes a second.
                 nodes.get(Math.max(0, nodes.size() - 10)).firstState().toCompletableFuture().join();
             }
         }
@@ -99,26 +102,34 @@ final class FleetLoad {
     private void measure(ReadyMadeStore store) throws IOException {
         Replica leader = store.leader();
         Replica member = store.cluster().allBut(leader).get(0);
-        out.printf(Locale.ROOT, "%,d followers, and %d that serve%n", nodes.size(), serving.size());
-        measureWrites("an own write", leader, "%25" + nameOf(0) + ".load.0", nodes.subList(0, INSTANCES));
+        // The last application has found the members full, if any has.
+        measureWrites("an own write", leader, "%25" + nameOf(nodes.size() / INSTANCES - 1) + ".load.0",
+                nodes.subList(nodes.size() - INSTANCES, nodes.size()));
         measureWrites("a shared write", leader, "load.shared", nodes);
 
-        Duration before = cpu(member.handle());
-        Duration ownBefore = cpu(ProcessHandle.current());
-        Load.pause(AT_REST);
-        out.printf(Locale.ROOT, "  at rest: a member takes %.1f %% of a core, and all followers together %.0f %%%n",
-                share(cpu(member.handle()).minus(before)), share(cpu(ProcessHandle.current()).minus(ownBefore)));
-        try (Gauge gauge = new Gauge(member)) {
-            out.printf(Locale.ROOT, "  that member has %.0f MB of live heap%n", gauge.liveHeapBytes() / 1e6);
+        measureAtRest("a member", member);
+        if (!serving.isEmpty()) {
+            measureAtRest("a follower that serves", serving.get(0));
         }
 
         long killed = System.nanoTime();
         member.kill();
         awaitRevision(nodes, write(leader, "load.shared"));
-        out.println("  after kill -9 of that member, all have a new shared value after "
+        out.println("  after kill -9 of a member, all have a new shared value after "
                 + Percentiles.millis(Duration.ofNanos(System.nanoTime() - killed)));
         member.start();
         member.awaitReady(Cluster.START_TIMEOUT);
+    }
+
+    private void measureAtRest(String what, Replica source) throws IOException {
+        Duration before = cpu(source.handle());
+        Duration ownBefore = cpu(ProcessHandle.current());
+        Load.pause(AT_REST);
+        out.printf(Locale.ROOT, "  at rest: %s takes %.1f %% of a core, and all followers together %.0f %%%n", what,
+                share(cpu(source.handle()).minus(before)), share(cpu(ProcessHandle.current()).minus(ownBefore)));
+        try (Gauge gauge = new Gauge(source)) {
+            out.printf(Locale.ROOT, "  it has %.0f MB of live heap%n", gauge.liveHeapBytes() / 1e6);
+        }
     }
 
     /** Each write begins when the readers have the one before it. The first half is not counted. */

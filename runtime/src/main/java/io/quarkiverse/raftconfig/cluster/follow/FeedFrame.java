@@ -103,9 +103,8 @@ public sealed interface FeedFrame {
     }
 
     /**
-     * From a follower, at most once a second, if the {@link KnownCensus} is wrong: the instances on it and below it. Between
-     * members, an empty one
-     * asks for that of the other member. Nodes of an earlier version ignore it.
+     * From a follower, at most once a second, if the source's {@link KnownCensus} is out of date: the instances on the follower
+     * and below it. Between members, an empty one asks for that of the other member. Nodes of an earlier version ignore it.
      *
      * @param builds has {@link ApplicationBuild#UNKNOWN} for the instances that don't report
      */

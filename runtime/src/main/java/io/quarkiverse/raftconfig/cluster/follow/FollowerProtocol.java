@@ -84,8 +84,7 @@ public final class FollowerProtocol {
     private BuildInstances ownCondition = BuildInstances.of(1, 0);
     /** What the source knows of old values on this node and below it. */
     private OutdatedInstances reportedOutdated = OutdatedInstances.NONE;
-    /** What the source knows of the condition of the builds. */
-    private KnownCensus counted = KnownCensus.NONE;
+    private KnownCensus knownCensus = KnownCensus.NONE;
     private long countedAtMillis;
     /** The revision of this node at {@link #countedAtMillis}. */
     private long countedRevision;
@@ -295,7 +294,7 @@ public final class FollowerProtocol {
         reportedAtMillis = now - FeedTiming.ALIVE_MILLIS;
         announced = null;
         reportedOutdated = OutdatedInstances.NONE;
-        counted = KnownCensus.NONE;
+        knownCensus = KnownCensus.NONE;
         isStartReported = false;
         reportedStarts = 0;
         onAlive(now, upstream, alive);
@@ -471,7 +470,7 @@ public final class FollowerProtocol {
             reportedAtMillis = now;
             sendUp(upstream, List.of(below));
             if (upstream.updatesCensus) {
-                counted = counted.after(below);
+                knownCensus = knownCensus.after(below);
             }
             OutdatedInstances outdated = feedProtocol.census().outdated().and(ownCondition.outdated());
             if (!outdated.equals(reportedOutdated)) {
@@ -483,7 +482,7 @@ public final class FollowerProtocol {
     }
 
     private void count(long now, FeedSource to, long revision) {
-        boolean isDue = counted.last().builds().isEmpty() ? !own.equals(ApplicationBuild.UNKNOWN)
+        boolean isDue = knownCensus.last().builds().isEmpty() ? !own.equals(ApplicationBuild.UNKNOWN)
                 : now - countedAtMillis >= FeedTiming.ALIVE_MILLIS;
         if (isDue) {
             // What this node had a second ago should have reached all its followers.
@@ -495,8 +494,8 @@ public final class FollowerProtocol {
             FeedFrame.Census census = FeedFrame.Census.sum(Stream.of(
                     FeedFrame.Census.of(own, settings.address() == null ? single : single.using(BuildInstances.PEER)),
                     feedProtocol.census().instances()));
-            if (!counted.matchesUpTo(settled, census)) {
-                counted = KnownCensus.of(census);
+            if (!knownCensus.isCloseTo(census, settled)) {
+                knownCensus = KnownCensus.of(census);
                 sendUp(to, List.of(census));
             }
         }

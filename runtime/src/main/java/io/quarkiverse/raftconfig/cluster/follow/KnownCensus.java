@@ -1,5 +1,11 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
+import java.util.Map;
+import java.util.Objects;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+
 /**
  * What a source knows of the builds on one follower and below it. A report says that all of them have reached a revision, so a
  * write needs no new census, which may have hundreds of builds. The follower keeps a copy, to see when it must send one.
@@ -22,12 +28,20 @@ record KnownCensus(FeedFrame.Census last, long reachedByAll) {
         return last.map(it -> it.at(Math.max(it.lowestRevision(), reachedByAll)));
     }
 
-    /** @param revision later ones are not compared, because they may still be on their way to some instances */
-    boolean matchesUpTo(long revision, FeedFrame.Census actual) {
-        return upTo(revision, instances()).equals(upTo(revision, actual));
+    /**
+     * Whether the source needs no new census.
+     *
+     * @param settled the source may know a build at this revision instead of a later one, because the next reports raise it
+     */
+    boolean isCloseTo(FeedFrame.Census actual, long settled) {
+        Map<ApplicationBuild, BuildInstances> known = instances().builds();
+        return known.keySet().equals(actual.builds().keySet()) && actual.builds().entrySet().stream()
+                .allMatch(it -> isClose(Objects.requireNonNull(known.get(it.getKey())), it.getValue(), settled));
     }
 
-    private static FeedFrame.Census upTo(long revision, FeedFrame.Census census) {
-        return census.map(it -> it.at(Math.min(it.lowestRevision(), revision)));
+    private static boolean isClose(BuildInstances known, BuildInstances actual, long settled) {
+        long revision = known.lowestRevision();
+        return Math.min(settled, actual.lowestRevision()) <= revision && revision <= actual.lowestRevision()
+                && known.equals(actual.at(revision));
     }
 }

@@ -52,7 +52,7 @@ public final class PropertyOwners {
         return dot < 0 || InternalNames.contain(example) ? null : of(example);
     }
 
-    /** The applications that have properties. It takes one step for each. */
+    /** The applications that have properties. It finds the next one with one lookup. */
     public static Stream<String> applicationsIn(NavigableMap<String, Property> properties) {
         return Stream.iterate(properties.ceilingKey("%"), name -> name != null && name.startsWith("%"),
                 name -> properties.higherKey(afterProfileOf(name)))

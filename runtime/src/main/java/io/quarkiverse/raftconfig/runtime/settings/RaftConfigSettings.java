@@ -147,9 +147,10 @@ public interface RaftConfigSettings {
     int ordinal();
 
     /**
-     * Whether `Config.getPropertyNames()` lists the stored properties of other applications, such as `%orders.x`. If it does,
-     * this node goes through all stored names whenever an application adds or removes one. Set `false` on the members of a
-     * store with many applications, as the ready-made store does. This does not affect the HTTP API or `ConfigStore`.
+     * Whether `Config.getPropertyNames()` lists the stored properties of other applications, such as `%orders.x`. Each inactive
+     * profile other than `prod`, `dev` and `test` counts as an application. With `true`, this node goes through all stored
+     * names whenever one is added or removed. So set `false` on the members of a store with many applications, as the
+     * ready-made store does. This does not affect the HTTP API or `ConfigStore`.
      */
     @WithDefault("true")
     boolean listOtherApplications();

@@ -18,16 +18,14 @@ import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
  * @param unmapped true for names that a mapping would reject as unknown. They are not listed, whoever owns them
  */
 public record ListedNames(@Nullable Set<String> owners, Predicate<String> unmapped) {
-    public static final ListedNames ALL = new ListedNames(null, name -> false);
-
     boolean includeOwnerOf(String name) {
         return owners == null || owners.contains(PropertyOwners.of(name));
     }
 
-    /** A new map with the properties of the {@link #owners}. It takes one step for each other application. */
+    /** The properties of the {@link #owners}. It skips those of each other application with one lookup. */
     Map<String, Property> ofOwners(NavigableMap<String, Property> properties) {
         if (owners == null) {
-            return new HashMap<>(properties);
+            return properties;
         }
         Map<String, Property> owned = new HashMap<>();
         Map.Entry<String, Property> next = properties.ceilingEntry("");

@@ -74,8 +74,8 @@ public final class RaftConfigSource implements ConfigSource {
 
     /** For an application without a name. */
     public RaftConfigSource(Supplier<StateWithTrial> state, Predicate<String> protectedNames,
-            Predicate<String> unlistedNames, CollectionSyntax syntax, int ordinal, boolean expressions, Executor background) {
-        this(state, protectedNames, new ListedNames(null, unlistedNames), syntax, null, ordinal, expressions, background,
+            Predicate<String> unmappedNames, CollectionSyntax syntax, int ordinal, boolean expressions, Executor background) {
+        this(state, protectedNames, new ListedNames(null, unmappedNames), syntax, null, ordinal, expressions, background,
                 TimeLimits.PRODUCTION);
     }
 
@@ -239,7 +239,7 @@ public final class RaftConfigSource implements ConfigSource {
     }
 
     private Map<String, Property> shownIn(ApplicationState state) {
-        Map<String, Property> shown = listed.ofOwners(state.properties());
+        Map<String, Property> shown = new HashMap<>(listed.ofOwners(state.properties()));
         shown.keySet().removeIf(this::isHidden);
         syntax.hidden(inBothForms(state), state.properties()).forEach(shown::remove);
         OwnProperties ofApplication = own;
@@ -436,8 +436,7 @@ public final class RaftConfigSource implements ConfigSource {
 
     /**
      * The listed properties of lists and maps that are there in both forms, for all states with the same names. It keeps none
-     * of these
-     * states, which would use memory.
+     * of these states, which would use memory.
      */
     private record BothForms(StateWithTrial.Version version, Set<String> properties) {
         boolean areOf(ApplicationState state) {

@@ -328,6 +328,26 @@ class FollowerProtocolTest {
         assertThat(revisionsIn(above)).containsExactly(1L, 2L);
     }
 
+    /** After a restore, a follower may still report the revision of the former cluster in its first census. */
+    @Test
+    void aCensusLowersARevisionThatIsAboveThatOfThisNode() {
+        // given a source that was told of a later revision than this node has
+        FollowerCensus above = followWithOneBelow();
+
+        feedProtocol.received(now, 1, censusOfBilling(2, 1_000),
+                FollowerIdentity.PEER);
+        passASecond(above);
+        assertThat(revisionsIn(above)).containsExactly(1_000L, 1L);
+
+        // when those below have the state of this node
+        feedProtocol.received(now, 1, censusOfBilling(2, 1),
+                FollowerIdentity.PEER);
+        passASecond(above);
+
+        // then
+        assertThat(revisionsIn(above)).containsExactly(1L, 1L);
+    }
+
     @Test
     void aSourceOfAnEarlierVersionGetsACensusAfterEachWrite() {
         sourceUpdatesCensus = false;
@@ -354,10 +374,13 @@ class FollowerProtocolTest {
 
     /** Its instance has the revision 1. */
     private void acceptBilling(long link) {
-        for (FeedFrame frame : List.of(new FeedFrame.Follow(link, null), new FeedFrame.Report(1, 1),
-                FeedFrame.Census.of(new ApplicationBuild("billing", "1", List.of()), BuildInstances.of(1, 1)))) {
+        for (FeedFrame frame : List.of(new FeedFrame.Follow(link, null), new FeedFrame.Report(1, 1), censusOfBilling(1, 1))) {
             feedProtocol.received(now, link, frame, FollowerIdentity.PEER);
         }
+    }
+
+    private static FeedFrame.Census censusOfBilling(long instances, long revision) {
+        return FeedFrame.Census.of(new ApplicationBuild("billing", "1", List.of()), BuildInstances.of(instances, revision));
     }
 
     /** Gives the frames of this node to {@code above}, and returns the censuses among them. */

@@ -442,7 +442,7 @@ class ListsAndMapsTest {
     }
 
     private RaftConfigSource source(TimeLimits limits) {
-        return new RaftConfigSource(States.seenIn(state), name -> false, ListedNames.ALL,
+        return new RaftConfigSource(States.seenIn(state), name -> false, new ListedNames(null, name -> false),
                 new CollectionSyntax(name -> name.endsWith("map"), "mapped.map"::equals, name -> false), null, 270, true,
                 Runnable::run,
                 limits);

@@ -40,7 +40,7 @@ class OwnPropertiesTest {
 
     private final ConfigState state = new ConfigState();
     private long index;
-    private ListedNames listed = ListedNames.ALL;
+    private ListedNames listed = new ListedNames(null, name -> false);
 
     private record Application(RaftConfigSource source, SmallRyeConfig config) {
         OverrideResolver.Winner winner(String stored) {

@@ -99,8 +99,10 @@ public record BuildInstances(long count, long lowestRevision, OutdatedInstances 
     }
 
     public BuildInstances at(long revision) {
-        return new BuildInstances(count, revision, outdated, outdatedNodes, failed, rejectedNames, startupValues, credentials,
-                warnings);
+        return revision == lowestRevision ? this
+                : new BuildInstances(count, revision, outdated, outdatedNodes, failed, rejectedNames, startupValues,
+                        credentials,
+                        warnings);
     }
 
     /** The same as a single instance. */
