@@ -120,18 +120,29 @@ public record History(long oldestRevision, long newestRevision, TreePMap<Long, R
      * @throws RevisionCompacted if the history no longer has one of them
      */
     public Collection<Revision> after(long revision) {
-        if (!reaches(revision)) {
-            throw new RevisionCompacted(revision + 1, oldestRevision());
-        }
+        requireReaches(revision);
         return keptAfter(revision).values();
     }
 
-    private NavigableMap<Long, Revision> keptAfter(long revision) {
-        if (owners == null) {
-            return kept.tailMap(revision, false);
+    /** As {@link #after(long)}, but only those with changes of these {@link PropertyOwners}. It does not look at the others. */
+    Collection<Revision> after(long revision, Set<String> only) {
+        requireReaches(revision);
+        return keptAfter(revision, only).values();
+    }
+
+    private void requireReaches(long revision) {
+        if (!reaches(revision)) {
+            throw new RevisionCompacted(revision + 1, oldestRevision());
         }
+    }
+
+    private NavigableMap<Long, Revision> keptAfter(long revision) {
+        return owners == null ? kept.tailMap(revision, false) : keptAfter(revision, owners);
+    }
+
+    private NavigableMap<Long, Revision> keptAfter(long revision, Set<String> only) {
         NavigableMap<Long, Revision> found = new TreeMap<>();
-        for (String owner : owners) {
+        for (String owner : only) {
             shares.of(owner).revisions().tailSet(revision, false).forEach(it -> found.put(it, kept.get(it)));
         }
         return found;

@@ -100,7 +100,7 @@ public final class ScopeProjection {
 
     private PublishedState next(PublishedState newest) {
         PropertyTable table = projected.table;
-        for (Revision revision : historyOf(newest).after(stored.revision())) {
+        for (Revision revision : historyOf(newest).after(stored.revision(), owners)) {
             for (PropertyChange change : revision.changes()) {
                 if (scope.covers(change.name())) {
                     unreadable.remove(change.name());
@@ -122,7 +122,7 @@ public final class ScopeProjection {
     private History extended(History earlier, PublishedState newest) {
         History all = historyOf(newest);
         History history = earlier;
-        for (Revision revision : all.after(earlier.newestRevision())) {
+        for (Revision revision : all.after(earlier.newestRevision(), owners)) {
             if (revision.changes().stream().anyMatch(change -> scope.covers(change.name()))) {
                 history = history.upTo(revision.revision() - 1).with(cut(revision), all.loggedAtMillis(revision.revision()));
             }

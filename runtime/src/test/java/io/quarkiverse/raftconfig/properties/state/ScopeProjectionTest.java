@@ -6,10 +6,14 @@ import static io.quarkiverse.raftconfig.properties.state.TestStore.remove;
 import static io.quarkiverse.raftconfig.properties.state.TestStore.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+
+import com.sun.management.ThreadMXBean;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
@@ -170,6 +174,24 @@ class ScopeProjectionTest {
 
         assertThat(values(holder.properties())).containsExactly("a=2");
         assertThat(holder.history().after(0)).extracting(Revision::revision).containsExactly(1L, 3L);
+    }
+
+    /** A source has a projection for each application, so an import would otherwise take longer with each of them. */
+    @Test
+    void aLargeWriteOfAnotherApplicationCostsNoMoreThanASmallOne() {
+        bytesOfUpdateAfterBillingWrites(1);
+
+        assertThat(bytesOfUpdateAfterBillingWrites(1_000)).isLessThan(2 * bytesOfUpdateAfterBillingWrites(1));
+    }
+
+    /** What this thread allocates for it. */
+    private long bytesOfUpdateAfterBillingWrites(int properties) {
+        store.write(IntStream.range(0, properties).mapToObj(it -> put("%billing.a" + it, "of " + properties))
+                .toArray(Transaction.Change[]::new));
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        projection.update(store.published());
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
     private PublishedState projected() {
