@@ -20,8 +20,10 @@ record KnownCensus(FeedFrame.Census last, long reachedByAll) {
         return new KnownCensus(census, 0);
     }
 
+    /** A report of fewer instances does not count: one of the census has left, perhaps without the revision. */
     KnownCensus after(FeedFrame.Report report) {
-        return new KnownCensus(last, Math.max(reachedByAll, report.lowestRevision()));
+        long counted = last.builds().values().stream().mapToLong(BuildInstances::count).sum();
+        return report.followers() < counted ? this : new KnownCensus(last, Math.max(reachedByAll, report.lowestRevision()));
     }
 
     FeedFrame.Census instances() {

@@ -328,6 +328,26 @@ class FollowerProtocolTest {
         assertThat(revisionsIn(above)).containsExactly(1L, 2L);
     }
 
+    @Test
+    void aReportDoesNotRaiseTheRevisionOfAnInstanceThatHasLeft() {
+        // given one below that has missed a write
+        FollowerCensus above = followWithOneBelow();
+        write();
+        step(received(lastDialled, wholeState()));
+
+        // when its link ends, and the source gets the next report before the next census is due
+        feedProtocol.closed(now, 1);
+        now += FeedTiming.REPORT_MILLIS_MIN;
+        List<FeedFrame> sent = step(NOTHING).send().stream().map(FollowEffects.Send::frame).toList();
+        assertThat(sent).contains(new FeedFrame.Report(1, 2)).noneMatch(FeedFrame.Census.class::isInstance);
+        sent.forEach(frame -> above.received(now, 1, frame, true));
+
+        // then the source never shows it as current
+        assertThat(revisionsIn(above)).containsExactly(1L, 1L);
+        passASecond(above);
+        assertThat(revisionsIn(above)).containsExactly(2L);
+    }
+
     /** After a restore, a follower may still report the revision of the former cluster in its first census. */
     @Test
     void aCensusLowersARevisionThatIsAboveThatOfThisNode() {

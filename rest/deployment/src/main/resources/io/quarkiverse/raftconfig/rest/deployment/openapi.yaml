@@ -2821,7 +2821,7 @@ components:
             properties:
               name: {type: string, description: '`quarkus.raft-config.application`, or else `quarkus.application.name`.'}
               instances: {type: integer, format: int64}
-              lowestRevision: {type: integer, format: int64}
+              lowestRevision: {type: integer, format: int64, description: 'Each of these instances has all changes that concern it, up to this revision. An instance that is silent for 10 seconds is no longer counted.'}
               sharedToken: {type: integer, format: int64, description: How many of its instances count for `sharedToken` below.}
               builds: {type: array, items: {$ref: '#/components/schemas/RaftConfigRunningBuild'}}
         unknown: {type: integer, format: int64, description: 'How many instances are starting, or are at or behind a follower of an earlier version.'}
@@ -3000,7 +3000,7 @@ components:
         fingerprint: {type: string, description: Of its schema.}
         profiles: {type: array, description: The profiles whose properties it reads. The first one wins., items: {type: string}}
         instances: {type: integer, format: int64}
-        lowestRevision: {type: integer, format: int64}
+        lowestRevision: {type: integer, format: int64, description: 'Each of these instances has all changes that concern it, up to this revision. An instance that is silent for 10 seconds is no longer counted.'}
         restartPending:
           type: object
           required: [instances, nodes, names]
