@@ -197,7 +197,9 @@ class NamedApplicationTest {
     void theNamesOfOtherApplicationsAreNotListedButCanBeLookedUp() {
         write(Map.of("shared", "1", "%test.profiled", "2", "%orders.own", "3", "%billing.other", "4"));
 
-        assertThat(config.getPropertyNames()).contains("shared", "profiled", "own").doesNotContain("%billing.other");
+        // Not through Config: the build would find that call, and no name of this application would count as unused.
+        assertThat(config.getConfigSources()).filteredOn(it -> it.getName().equals("raft-config")).singleElement()
+                .satisfies(it -> assertThat(it.getPropertyNames()).containsOnly("shared", "%test.profiled", "%orders.own"));
         assertThat(config.getValue("%billing.other", String.class)).isEqualTo("4");
         by("ann").get(API + "properties").then().body("properties.name", hasItem("%billing.other"));
     }
