@@ -180,8 +180,10 @@ class ScopeProjectionTest {
     @Test
     void aLargeWriteOfAnotherApplicationCostsNoMoreThanASmallOne() {
         bytesOfUpdateAfterBillingWrites(1);
+        long ofOne = bytesOfUpdateAfterBillingWrites(1);
 
-        assertThat(bytesOfUpdateAfterBillingWrites(1_000)).isLessThan(2 * bytesOfUpdateAfterBillingWrites(1));
+        // A look at each name takes more than 100 bytes. The margin is for the JVM, which allocates when it compiles.
+        assertThat(bytesOfUpdateAfterBillingWrites(2_000)).isLessThan(ofOne + 50_000);
     }
 
     /** What this thread allocates for it. */

@@ -223,7 +223,8 @@ class OwnPropertiesTest {
 
         IntStream.range(0, 5_000).forEach(it -> put("%app-" + it % 10 + ".x" + it, "1"));
 
-        assertThat(bytesOfRefresh("%orders.b")).isPositive().isLessThan(2 * besideFew);
+        // To list a name takes more than 100 bytes. The margin is for the JVM, which allocates when it compiles.
+        assertThat(bytesOfRefresh("%orders.b")).isPositive().isLessThan(besideFew + 100_000);
     }
 
     /** What this thread allocates to take up the names after {@code added} was stored. */
