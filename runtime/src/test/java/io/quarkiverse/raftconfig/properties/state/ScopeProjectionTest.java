@@ -182,7 +182,7 @@ class ScopeProjectionTest {
         bytesOfUpdateAfterBillingWrites(1);
         long ofOne = bytesOfUpdateAfterBillingWrites(1);
 
-        // A look at each name takes more than 100 bytes. The margin is for the JVM, which allocates when it compiles.
+        // A look at each name takes more than 50 bytes. The margin is for the JVM, which allocates when it compiles.
         assertThat(bytesOfUpdateAfterBillingWrites(2_000)).isLessThan(ofOne + 50_000);
     }
 
