@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
  * Says which stored names a {@link RaftConfigSource} lists. A lookup also finds the others.
  *
  * @param owners the {@link PropertyOwners} whose names are listed; null for all
- * @param unmapped true for names that a mapping would reject as unknown. They are not listed, whoever owns them
+ * @param unmapped true for names that a mapping would reject as unknown. They are never listed
  */
 public record ListedNames(@Nullable Set<String> owners, Predicate<String> unmapped) {
     boolean includeOwnerOf(String name) {

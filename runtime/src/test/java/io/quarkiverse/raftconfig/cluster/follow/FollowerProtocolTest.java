@@ -351,7 +351,7 @@ class FollowerProtocolTest {
     /** After a restore, a follower may still report the revision of the former cluster in its first census. */
     @Test
     void aCensusLowersARevisionThatIsAboveThatOfThisNode() {
-        // given a source that was told of a later revision than this node has
+        // given a source whose census has a later revision than this node
         FollowerCensus above = followWithOneBelow();
 
         feedProtocol.received(now, 1, censusOfBilling(2, 1_000),
