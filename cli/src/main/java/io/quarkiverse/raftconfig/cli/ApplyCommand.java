@@ -6,6 +6,7 @@ import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cli.client.Body;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
@@ -68,7 +69,7 @@ final class ApplyCommand implements Callable<Integer> {
             throw CommandFailure.usage("--unused must be reject or accept.");
         }
         FileArgument argument = new FileArgument(file);
-        byte[] content = argument.read(context);
+        Body content = argument.body(context, FileArgument.TEXT_BYTES_MAX);
         GitFile origin = argument.isStandard() ? new GitFile("standard-input", null) : GitFile.of(file, guards.source != null);
         Json response = new ConfirmedWrite(context, context.store(), guards.prefix,
                 asDryRun -> request(content, origin, asDryRun), UnaryOperator.identity())
@@ -77,7 +78,7 @@ final class ApplyCommand implements Callable<Integer> {
         return (reportsDifferences && differs ? ExitCode.DIFFERENT : ExitCode.DONE).number();
     }
 
-    private Request request(byte[] content, GitFile origin, boolean asDryRun) {
+    private Request request(Body content, GitFile origin, boolean asDryRun) {
         FileArgument argument = new FileArgument(file);
         Request request = context.request("POST", "import").body(argument.mediaType(), content)
                 .with("format", format == null && argument.isEnv() ? "env" : format)

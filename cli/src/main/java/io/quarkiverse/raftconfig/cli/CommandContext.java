@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.cli;
 
-import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -181,14 +181,10 @@ final class CommandContext {
         return new WriteReport(remedies, application, new RestartAdvice(written));
     }
 
-    /** All of standard input. */
-    byte[] readInput() {
+    /** Standard input, for a file or a value. After that, it can't have the answer to a question. */
+    InputStream takeInput() {
         hasReadInput = true;
-        try {
-            return terminal.in().readAllBytes();
-        } catch (IOException e) {
-            throw CommandFailure.usage("Can't read standard input: " + e.getMessage() + ".");
-        }
+        return terminal.in();
     }
 
     void showSaved(Response download, Path file) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.cli.client.BoundedInput;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.report.OwnNames;
@@ -38,10 +39,23 @@ record ErrorHandler(
         if (commands.stream().anyMatch(CommandLine::isUsageHelpRequested)) {
             HelpLayout.apply(commands.get(0));
         }
-        int exitCode = new CommandLine.RunLast().execute(parsed);
+        int exitCode;
+        try {
+            exitCode = new CommandLine.RunLast().execute(parsed);
+        } catch (OutOfMemoryError e) {
+            return report(outOfMemory());
+        }
         // The reader of a pipe, such as head, may end when it has what it wants.
         boolean isOutputLost = context.terminal().isClosed() && context.terminal().outputKind().get() != StreamKind.PIPE;
         return isOutputLost ? report(lostOutput()) : exitCode;
+    }
+
+    /** The input itself has fitted into the heap, but not what the command makes of it, such as a table. */
+    private CommandFailure outOfMemory() {
+        String reason = BoundedInput.exceedsHeap("The input or the response").getMessage() + ".";
+        return context.hasWritten()
+                ? new CommandFailure(ExitCode.OUTCOME_UNKNOWN, "The store has accepted the request.", reason)
+                : CommandFailure.usage(reason);
     }
 
     private CommandFailure lostOutput() {

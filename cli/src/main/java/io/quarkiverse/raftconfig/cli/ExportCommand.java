@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cli.client.BoundedInput;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Response;
@@ -22,6 +23,7 @@ final class ExportCommand implements Runnable {
     /** A file without properties, in any format. That of flagd names its schema. */
     private static final Pattern EMPTY = Pattern
             .compile("[\\s{}]*+(\"?\\$schema\"?\\s*:\\s*\\S+\\s*)?(\"?flags\"?\\s*:[\\s{}]*)?");
+    private static final int EMPTY_BYTES_MAX = 1 << 20;
 
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "The file to create or replace. Default: -, which is standard output.")
     @Nullable
@@ -72,10 +74,19 @@ final class ExportCommand implements Runnable {
     }
 
     private void requireNothingToLose(FileArgument target) {
-        if (!target.isStandard() && Files.isRegularFile(target.path())
-                && !EMPTY.matcher(new String(target.read(context), StandardCharsets.UTF_8)).matches()) {
+        if (!target.isStandard() && Files.isRegularFile(target.path()) && hasProperties(target.path())) {
             throw new CommandFailure(ExitCode.NOT_FOUND, "There are no properties to export, so " + target.path()
                     + " was not replaced. Check --store, --app and --prefix, or remove the file.");
+        }
+    }
+
+    private static boolean hasProperties(Path existing) {
+        try {
+            return !EMPTY.matcher(new String(BoundedInput.read(existing, EMPTY_BYTES_MAX), StandardCharsets.UTF_8)).matches();
+        } catch (BoundedInput.TooLarge e) {
+            return true;
+        } catch (IOException e) {
+            throw CommandFailure.ofFile("read", existing, e);
         }
     }
 }

@@ -44,7 +44,7 @@ final class InputValue {
     private static byte[] piped(CommandContext context) {
         byte[] bytes;
         try {
-            bytes = ByteOrderMark.toUtf8(context.readInput());
+            bytes = ByteOrderMark.toUtf8(FileArgument.STANDARD.read(context, FileArgument.TEXT_BYTES_MAX));
         } catch (CharacterCodingException e) {
             throw CommandFailure.usage("Standard input has an unknown encoding, so nothing was changed. Send it as UTF-8.");
         }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quarkiverse.raftconfig.cli.client.Body;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.report.ValueFormat;
@@ -24,6 +25,9 @@ import picocli.CommandLine.Parameters;
                   - the store is full: raise limits.properties or limits.state-size on all nodes.
                 After an unknown outcome, the revision of the store is 0 unless the backup was restored.""")
 final class RestoreCommand implements Runnable {
+    /** The longest array. The limit of a store grows with its {@code limits.state-size}. */
+    private static final int PIPE_BYTES_MAX = Integer.MAX_VALUE - 8;
+
     @Parameters(paramLabel = "FILE", description = "The backup. - is standard input.")
     Path file = Path.of("");
 
@@ -39,7 +43,7 @@ final class RestoreCommand implements Runnable {
     @Override
     public void run() {
         context.requireWholeStore();
-        byte[] backup = new FileArgument(file).read(context);
+        Body backup = new FileArgument(file).body(context, PIPE_BYTES_MAX);
         // This logs in. Without a login, the store would close the connection during a large upload.
         context.store().status();
         Json restored = context.store().send(new Request("POST", "restore").dryRun(isDryRun)

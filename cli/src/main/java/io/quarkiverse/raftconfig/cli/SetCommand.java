@@ -5,6 +5,7 @@ import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cli.client.Body;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
@@ -62,7 +63,8 @@ final class SetCommand implements Runnable {
         Request request = context.request("PUT", "properties", name)
                 .with("secret", isSecret || isNotSecret ? String.valueOf(isSecret) : null)
                 .body("text/plain;charset=UTF-8",
-                        isFromInput || value == null ? InputValue.read(context) : value.getBytes(StandardCharsets.UTF_8));
+                        isFromInput || value == null ? Body.of(FileArgument.STANDARD.title(), InputValue.read(context))
+                                : Body.of(null, value.getBytes(StandardCharsets.UTF_8)));
         if (isFromInput || isNotSecret) {
             // The store overwrites a secret only with If-Match.
             revision(store).ifPresent(request::ifMatch);

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -20,10 +21,14 @@ import io.quarkiverse.raftconfig.it.Ports;
 
 /** A request goes to the next address, and the exit code says what is known about a write. */
 class FailoverTest {
+    private static final String LARGE = "x".repeat(20_000);
+
     @AutoClose
     private final FakeStore a = new FakeStore();
     @AutoClose
     private final FakeStore b = new FakeStore();
+    @AutoClose
+    private final FakeStore c = new FakeStore();
     private final User user = new User(a.url(), b.url());
 
     @Test
@@ -36,6 +41,53 @@ class FailoverTest {
         assertThat(a.requests()).hasSize(1);
         assertThat(b.requests().get(0).header("Idempotency-Key")).isNotEmpty()
                 .isEqualTo(a.requests().get(0).header("Idempotency-Key"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "broken", "500", "502" })
+    void triesALargeRequestAtOneOtherAddress(String failure) {
+        // given three members that fail on a request, and an address between them at which nothing listens
+        List.of(a, b, c).forEach(it -> it.answer(switch (failure) {
+            case "broken" -> lost();
+            case "500" -> problem(500, "internal-error");
+            default -> FakeStore.of(502, "text/html", "Bad gateway");
+        }));
+        User ofThree = new User(a.url(), "http://127.0.0.1:" + Ports.free(), b.url(), c.url());
+
+        // when the request is large
+        String error = ofThree.run("set", "x", LARGE, "--dry-run").failure(3);
+
+        // then the third member does not get it
+        assertThat(error).contains("Nothing was changed", "no more than one other address");
+        assertThat(List.of(a, b, c)).extracting(it -> it.requests().size()).containsExactly(1, 1, 0);
+    }
+
+    @Test
+    void triesALargeWriteTwiceAtALoadBalancer() {
+        a.answer(lost());
+
+        assertThat(new User(a.url()).run("set", "x", LARGE).failure(4)).contains("may have been made", "one other address");
+
+        assertThat(a.requests()).hasSize(2);
+    }
+
+    @Test
+    void aLargeWriteWaitsForTheNewLeaderAtTheOtherAddress() {
+        a.answer(lost());
+        b.answer(problem(503, "no-leader"), json(FakeStore.WRITTEN));
+
+        new User(a.url(), b.url(), c.url()).run("set", "x", LARGE).success();
+
+        assertThat(List.of(a, b, c)).extracting(it -> it.requests().size()).containsExactly(1, 2, 0);
+    }
+
+    @Test
+    void triesASmallRequestAtAllAddresses() {
+        a.answer(lost());
+        b.answer(problem(500, "internal-error"));
+        c.answer(json(FakeStore.WRITTEN));
+
+        new User(a.url(), b.url(), c.url()).run("set", "x", "1").success();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.cli.client;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -46,6 +47,11 @@ public final class CommandFailure extends RuntimeException {
 
     /** @param action such as {@code read} */
     public static CommandFailure ofFile(String action, Path file, IOException cause) {
+        return ofFile(action, file.toString(), cause);
+    }
+
+    /** @param file a path, or {@code standard input} */
+    public static CommandFailure ofFile(String action, String file, IOException cause) {
         String reason = cause instanceof FileSystemException known ? known.getReason() : cause.getMessage();
         if (cause instanceof NoSuchFileException) {
             reason = "no such file or directory. Check the path";
@@ -55,6 +61,14 @@ public final class CommandFailure extends RuntimeException {
             reason = "it exists. Choose another name";
         }
         return usage("Can't " + action + " " + file + ": " + reason + ".");
+    }
+
+    /** For input that is too large to be sent. Scripts get the same exit code and type of problem as from a store. */
+    public static CommandFailure tooLarge(String file, BoundedInput.TooLarge cause) {
+        return new CommandFailure(ExitCode.REJECTED, List.of(),
+                Json.EMPTY.with("type", Response.PROBLEM + "too-large").with("title", "A limit is exceeded")
+                        .with("status", HttpURLConnection.HTTP_ENTITY_TOO_LARGE)
+                        .with("detail", "Can't send " + file + ": " + cause.getMessage()));
     }
 
     public ExitCode exitCode() {

@@ -53,7 +53,7 @@ record IdentityProvider(Connections connections) {
     private static Json read(HttpURLConnection connection) throws IOException {
         int status = connection.getResponseCode();
         try (InputStream stream = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-            byte[] body = stream == null ? new byte[0] : stream.readAllBytes();
+            byte[] body = stream == null ? new byte[0] : BoundedInput.read(stream, BoundedInput.SETTINGS_BYTES_MAX);
             Json json = Json.parseOrMissing(body);
             if (status / 100 != 2 && !(status / 100 == 4 && json.has("error"))) {
                 throw new IOException("HTTP status " + status);

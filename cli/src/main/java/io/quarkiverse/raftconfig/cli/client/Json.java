@@ -15,10 +15,13 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 
 /**
  * An immutable JSON value. A missing field reads as empty, and unknown fields are kept. It does not use an
@@ -28,7 +31,10 @@ public final class Json {
     /** A missing field, or {@code null}. */
     public static final Json MISSING = new Json(null);
     public static final Json EMPTY = new Json(Map.of());
-    private static final JsonFactory FACTORY = new JsonFactory();
+    /** The methods of this class are recursive. The deepest JSON of a store is a flag, with about 50 levels. */
+    private static final int DEPTH_MAX = 128;
+    private static final JsonFactory FACTORY = new JsonFactoryBuilder()
+            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build()).build();
 
     private final @Nullable Object value;
 
@@ -42,6 +48,8 @@ public final class Json {
                 throw new JsonParseException(parser, "not a JSON object");
             }
             return new Json(read(parser));
+        } catch (StreamConstraintsException | NumberFormatException e) {
+            throw new IOException("the JSON has more than " + DEPTH_MAX + " levels, or a name or value that is too large", e);
         }
     }
 

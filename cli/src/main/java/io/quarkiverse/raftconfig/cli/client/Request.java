@@ -19,7 +19,7 @@ public final class Request {
     private final String path;
     private final Map<String, String> parameters = new LinkedHashMap<>();
     private final Map<String, String> headers = new LinkedHashMap<>(Map.of("Accept", "application/json"));
-    private byte[] body = {};
+    private Body body = Body.of(null, new byte[0]);
     private boolean hasTimeout = true;
     private boolean usesLogin = true;
     private Predicate<ServerSentEvent> listener = event -> true;
@@ -92,7 +92,11 @@ public final class Request {
     }
 
     public Request body(String type, byte[] bytes) {
-        body = bytes;
+        return body(type, Body.of(null, bytes));
+    }
+
+    public Request body(String type, Body content) {
+        body = content;
         return header("Content-Type", type);
     }
 
@@ -114,7 +118,7 @@ public final class Request {
         return headers;
     }
 
-    byte[] body() {
+    Body body() {
         return body;
     }
 

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.cli.client;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.stream.Collectors;
 
 /** A complete response. */
@@ -11,20 +12,31 @@ public final class Response {
     private final String revision;
     private final byte[] body;
     private final Json json;
+    private final Duration retryAfter;
 
     /** @param revision in the ETag; empty if there is none */
-    Response(int status, String revision, byte[] body, Json json) {
+    private Response(int status, String revision, byte[] body, Json json, Duration retryAfter) {
         this.status = status;
         this.revision = revision;
         this.body = body;
         this.json = json;
+        this.retryAfter = retryAfter;
+    }
+
+    /** One without headers, such as the last event of a trial. */
+    static Response of(int status, Json json) {
+        return new Response(status, "", new byte[0], json, Duration.ZERO);
     }
 
     /** @throws IOException if the body is not of its type */
-    static Response of(int status, String etag, String type, byte[] body) throws IOException {
+    static Response of(RawResponse raw, byte[] body) throws IOException {
+        String etag = raw.header("ETag");
         // A proxy may have changed the ETag to W/"042" or "42-gzip".
         String revision = etag.isEmpty() ? "" : etag.replaceFirst("\\D*0*(\\d+).*", "$1");
-        return new Response(status, revision, body, type.contains("json") && body.length > 0 ? Json.parse(body) : Json.MISSING);
+        Json json = raw.header("Content-Type").contains("json") && body.length > 0 ? Json.parse(body) : Json.MISSING;
+        // Only the time of a 429 counts, because the command finds a new leader sooner by itself.
+        long seconds = raw.status() == 429 ? Math.max(0, raw.number("Retry-After")) : 0;
+        return new Response(raw.status(), revision, body, json, Duration.ofSeconds(seconds));
     }
 
     /**
@@ -54,6 +66,16 @@ public final class Response {
 
     int status() {
         return status;
+    }
+
+    /** How long a busy store wants to be left alone; zero if it does not say. */
+    Duration retryAfter() {
+        return retryAfter;
+    }
+
+    /** Whether the node has failed on the request. A proxy reports a broken connection with an error of its own. */
+    boolean isCrash() {
+        return status == 500 || (status > 500 && !isProblem());
     }
 
     boolean isSuccess() {

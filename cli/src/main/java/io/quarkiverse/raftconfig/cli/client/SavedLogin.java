@@ -47,7 +47,9 @@ final class SavedLogin {
     /** Null if the file does not exist. */
     static @Nullable SavedLogin read(Path file) {
         try {
-            return Files.exists(file) ? new SavedLogin(file, Json.parseOrMissing(Files.readAllBytes(file))) : null;
+            return Files.exists(file)
+                    ? new SavedLogin(file, Json.parseOrMissing(BoundedInput.read(file, BoundedInput.SETTINGS_BYTES_MAX)))
+                    : null;
         } catch (IOException e) {
             throw CommandFailure.ofFile("read", file, e);
         }

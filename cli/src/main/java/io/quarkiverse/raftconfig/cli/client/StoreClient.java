@@ -16,11 +16,17 @@ import io.quarkiverse.raftconfig.cli.terminal.Terminal;
  * A write is <em>in doubt</em> once its response is lost, or says that the outcome is unknown. It is then repeated only if it
  * has an idempotency key, and only the answer to that key ends the doubt. A later rejection does not, because the first request
  * may still be in progress.
+ * <p>
+ * A large request may be the reason why a node has failed, and must not end all members one after the other. After a broken
+ * connection or a 500, it stays with the next address that takes it, and ends at the second such failure. Failures are counted,
+ * and not addresses, because one address may be a load balancer.
  */
 public final class StoreClient {
     private static final Duration PAUSE = Duration.ofMillis(500);
     /** An application that has just started is often too slow for its first check. */
     private static final int UNCHECKED_REPEATS = 2;
+    /** How often a large request may end with a broken connection or a 500. */
+    private static final int CRASHES_MAX = 2;
 
     private final StoreSettings settings;
     private final String name;
@@ -120,9 +126,13 @@ public final class StoreClient {
         boolean isInDoubt = false;
         boolean hasReached = false;
         boolean isBusy = false;
+        int crashes = 0;
+        boolean isPinned = false;
+        long notBefore = System.nanoTime();
         for (int attempts = 1;; attempts++) {
             String address = addresses.get(current);
             boolean isLost;
+            boolean isCrash;
             try {
                 Response response = sendTo(address, request);
                 if (response.isSuccess()) {
@@ -130,34 +140,44 @@ public final class StoreClient {
                     return response;
                 } else if (!isTemporary(response)) {
                     // After 412, the condition of the first request can't hold any more either.
-                    throw isInDoubt && response.status() != 412 ? unknown(request, reasons, response.json())
+                    throw isInDoubt && response.status() != 412 ? unknown(request, lines(reasons, crashes), response.json())
                             : rejected(request, response);
                 }
                 reasons.put(transport.connections().describe(address),
                         response.isProblem() ? Response.messageOf(response.json()) : "HTTP status " + response.status());
                 isLost = response.status() != 429 && !(response.status() == 503 && response.isProblem());
+                isCrash = response.isCrash();
                 hasReached = true;
                 isBusy |= response.status() == 429;
+                notBefore = later(notBefore, System.nanoTime() + response.retryAfter().toNanos());
+                isPinned |= crashes > 0;
             } catch (IOException e) {
+                if (e instanceof BoundedInput.TooLarge && !request.changesStore()) {
+                    // Another address has the same response.
+                    throw CommandFailure.usage("Can't read from the store " + name + ": " + e.getMessage() + ".");
+                }
                 reasons.put(transport.connections().describe(address), String.valueOf(e.getMessage()));
                 isLost = !(e instanceof HttpTransport.NotDelivered);
+                isCrash = isLost || e instanceof HttpTransport.CutOff;
                 hasReached |= isLost;
+            }
+            if (isCrash && request.body().isLarge()) {
+                crashes++;
             }
             if (isLost && request.changesStore() && !isInDoubt) {
                 isInDoubt = true;
                 deadline = deadline();
             }
-            boolean isOver = attempts >= addresses.size() && (!hasReached || System.nanoTime() - deadline > 0);
+            boolean isOver = crashes == CRASHES_MAX
+                    || (attempts >= addresses.size() && (!hasReached || later(notBefore, System.nanoTime()) - deadline > 0));
             if (isInDoubt && (isOver || !request.hasKey())) {
-                throw unknown(request, reasons, Json.MISSING);
+                throw unknown(request, lines(reasons, crashes), Json.MISSING);
             } else if (isOver) {
-                throw new CommandFailure(ExitCode.NOT_REACHABLE, lines("The store " + name
-                        + (isBusy ? " has too many requests. Try again later." : " is not reachable.")
-                        + (request.isRead() ? "" : " Nothing was changed."), reasons), Json.MISSING);
+                throw notReachable(request, isBusy, lines(reasons, crashes));
             }
-            current = (current + 1) % addresses.size();
-            if (attempts % addresses.size() == 0) {
-                pause();
+            current = isPinned ? current : (current + 1) % addresses.size();
+            if (isPinned || attempts % addresses.size() == 0) {
+                pauseUntil(later(notBefore, System.nanoTime() + PAUSE.toNanos()));
             }
         }
     }
@@ -190,26 +210,43 @@ public final class StoreClient {
     private CommandFailure rejected(Request request, Response response) {
         if (response.status() == 401 && request.usesLogin()) {
             return login.rejected(() -> !loginOffer().isMissing());
-        } else if (!response.isProblem()) {
-            return new CommandFailure(ExitCode.REJECTED, "The request was rejected with HTTP status " + response.status() + "."
+        }
+        Body body = request.body();
+        List<String> lines = new ArrayList<>();
+        if (!response.isProblem()) {
+            lines.add("The request was rejected with HTTP status " + response.status() + "."
                     + (response.status() == 413 ? " Raise quarkus.http.limits.max-body-size, or the limit of a proxy." : ""));
         }
-        return new CommandFailure(response.is("not-found") ? ExitCode.NOT_FOUND : ExitCode.REJECTED, List.of(),
-                response.json());
+        if (response.status() == 413 && body.origin() != null) {
+            lines.add("The size of " + body.origin() + " is " + body.length() + " bytes. Nothing was changed.");
+        }
+        return new CommandFailure(response.is("not-found") ? ExitCode.NOT_FOUND : ExitCode.REJECTED, lines,
+                response.isProblem() ? response.json() : Json.MISSING);
     }
 
-    private static CommandFailure unknown(Request request, Map<String, String> reasons, Json laterProblem) {
-        List<String> lines = lines("The outcome is unknown: the change may have been made. To check, run: "
-                + request.howToCheck(), reasons);
+    private CommandFailure notReachable(Request request, boolean isBusy, List<String> reasons) {
+        List<String> lines = new ArrayList<>(reasons);
+        lines.add(0, "The store " + name + (isBusy ? " has too many requests. Try again later." : " is not reachable.")
+                + (request.isRead() ? "" : " Nothing was changed."));
+        return new CommandFailure(ExitCode.NOT_REACHABLE, lines, Json.MISSING);
+    }
+
+    private static CommandFailure unknown(Request request, List<String> reasons, Json laterProblem) {
+        List<String> lines = new ArrayList<>(reasons);
+        lines.add(0, "The outcome is unknown: the change may have been made. To check, run: " + request.howToCheck());
         if (!laterProblem.isMissing()) {
             lines.add("The store rejected the retry: " + Response.messageOf(laterProblem));
         }
         return new CommandFailure(ExitCode.OUTCOME_UNKNOWN, lines, Json.MISSING);
     }
 
-    private static List<String> lines(String summary, Map<String, String> reasons) {
-        List<String> lines = new ArrayList<>(List.of(summary));
+    private static List<String> lines(Map<String, String> reasons, int crashes) {
+        List<String> lines = new ArrayList<>();
         reasons.forEach((address, reason) -> lines.add("! " + address + ": " + reason));
+        if (crashes > 0) {
+            lines.add("This large request may have caused the failure, so it is tried at no more than one other address. "
+                    + "Before you send it again, run: raft-config status");
+        }
         return lines;
     }
 
@@ -218,7 +255,17 @@ public final class StoreClient {
         return System.nanoTime() + timeout().toNanos();
     }
 
+    private static long later(long nanos, long otherNanos) {
+        return nanos - otherNanos > 0 ? nanos : otherNanos;
+    }
+
     private static void pause() {
-        LockSupport.parkNanos(PAUSE.toNanos());
+        pauseUntil(System.nanoTime() + PAUSE.toNanos());
+    }
+
+    private static void pauseUntil(long nanos) {
+        while (nanos - System.nanoTime() > 0) {
+            LockSupport.parkNanos(nanos - System.nanoTime());
+        }
     }
 }

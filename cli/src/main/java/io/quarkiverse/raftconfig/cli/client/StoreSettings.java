@@ -147,8 +147,8 @@ public final class StoreSettings {
         Properties properties = new Properties();
         try {
             // An editor may save a comment in another encoding.
-            properties
-                    .load(new StringReader(new String(ByteOrderMark.toUtf8(Files.readAllBytes(path)), StandardCharsets.UTF_8)));
+            byte[] text = ByteOrderMark.toUtf8(BoundedInput.read(path, BoundedInput.SETTINGS_BYTES_MAX));
+            properties.load(new StringReader(new String(text, StandardCharsets.UTF_8)));
         } catch (NoSuchFileException e) {
             return properties;
         } catch (CharacterCodingException e) {

@@ -1,8 +1,8 @@
 package io.quarkiverse.raftconfig.cli.client;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -25,7 +25,7 @@ final class TrustedCertificates {
      * @param trustsUsualOnes whether the authorities that Java trusts count too
      */
     static SSLSocketFactory trusting(Path file, boolean trustsUsualOnes) {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = new ByteArrayInputStream(BoundedInput.read(file, BoundedInput.SETTINGS_BYTES_MAX))) {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
             for (Certificate certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {

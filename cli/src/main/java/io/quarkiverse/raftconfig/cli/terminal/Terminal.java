@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
 public record Terminal(InputStream in, PrintStream out, PrintWriter err, Keyboard keyboard, Supplier<StreamKind> inputKind,
         Supplier<StreamKind> outputKind) {
 
+    /** Standard input may be a file without line breaks. */
+    private static final int ANSWER_BYTES_MAX = 1024;
+
     public void print(List<String> lines) {
         write(joined(lines));
     }
@@ -60,7 +63,7 @@ public record Terminal(InputStream in, PrintStream out, PrintWriter err, Keyboar
         try {
             ByteArrayOutputStream line = new ByteArrayOutputStream();
             int next = in.read();
-            for (; next >= 0 && next != '\n'; next = in.read()) {
+            for (; next >= 0 && next != '\n' && line.size() < ANSWER_BYTES_MAX; next = in.read()) {
                 line.write(next);
             }
             if (next < 0) {
