@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** What {@code status} says about applications that don't start or run. */
+/** What {@code status} says about applications, and which problems it shows. */
 class StatusTest {
     private static final String START = "{'node':'orders-2','build':'a','revision':20,'outcome':'failed'}";
 
@@ -57,6 +57,31 @@ class StatusTest {
         assertThat(user.run("status").success()).containsPattern("\norders +59K of 64K\n")
                 .containsPattern("\nbilling +none +1K\n")
                 .contains("! orders: uses 59K of 64K.").doesNotContain("! billing");
+    }
+
+    @Test
+    void itShowsTheFeatureLevelOnlyIfAllMembersSupportAHigherOne() {
+        assertThat(statusOfTwo(8, ",'newestFeatureLevel':8")).doesNotContain("level");
+        assertThat(statusOfTwo(7, ",'newestFeatureLevel':7")).doesNotContain("level");
+        assertThat(statusOfTwo(7, "")).doesNotContain("level");
+
+        assertThat(statusOfTwo(7, ",'newestFeatureLevel':8")).contains("! The feature level is 7, and all members support 8.");
+    }
+
+    @Test
+    void itMentionsTheSharedTokenOnlyIfItIsUsed() {
+        store.answer(json("{'nodeId':'a','role':'LEADER','leader':'a'}"),
+                json("{'applications':[{'name':'orders','sharedToken':0},{'name':'billing','sharedToken':2}]}"));
+
+        assertThat(user.run("status").success().lines().filter(it -> it.matches("(?i).*shared token.*")))
+                .singleElement().asString().startsWith("! billing: instances with the shared token, or without TLS: 2.");
+    }
+
+    private String statusOfTwo(int level, String fieldsOfOther) {
+        store.answer(json("{'nodeId':'a','role':'LEADER','leader':'a','featureLevel':" + level
+                + ",'newestFeatureLevel':8,'membership':{'voters':[{'id':'a'},{'id':'b'}]}}"),
+                json("{'nodeId':'b','role':'FOLLOWER'" + fieldsOfOther + "}"), json("{}"));
+        return user.run("status").success();
     }
 
     private String status(String lastGood) {

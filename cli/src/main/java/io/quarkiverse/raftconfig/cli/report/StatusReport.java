@@ -27,12 +27,12 @@ public final class StatusReport {
                     member.text("revision"), member.text("version"));
         }
         add(lines, members.lines(), status.list("members"));
-        Table applications = new Table("APPLICATION", "INSTANCES", "REVISION", "WITH SHARED TOKEN", "SIZE");
         List<Json> running = status.at("running").list("applications");
+        Table applications = new Table("APPLICATION", "INSTANCES", "REVISION", "SIZE");
         running.forEach(it -> applications.add(it.text("name"), it.text("instances"), it.text("lowestRevision"),
-                it.text("sharedToken"), size(status, it.text("name"))));
+                size(status, it.text("name"))));
         List<String> notRunning = status.at("running").texts("notRunning");
-        notRunning.forEach(it -> applications.add(it, "none", "", "", size(status, it)));
+        notRunning.forEach(it -> applications.add(it, "none", "", size(status, it)));
         add(lines, applications.lines(), running.isEmpty() ? notRunning : running);
         for (Json failed : status.at("running").list("failedStarts")) {
             lines.add("");
@@ -69,7 +69,7 @@ public final class StatusReport {
             return start + ". It is a follower"
                     + (node.has("ageMillis") ? ", and its values were confirmed " + node.text("ageMillis") + " ms ago." : ".");
         }
-        return start + ", with feature level " + node.text("featureLevel") + ". "
+        return start + ". "
                 + (node.has("leader") ? "The leader is " + node.text("leader") + "." : "It knows no leader.");
     }
 
@@ -86,6 +86,12 @@ public final class StatusReport {
             Stream.of("problem", "degraded", "waitingFor", "wayOut").filter(member::has)
                     .forEach(it -> problems.add(member.text("nodeId") + ": " + member.text(it)));
         }
+        long level = status.at("node").number("featureLevel", Long.MAX_VALUE);
+        long supported = status.list("members").stream().mapToLong(it -> it.number("newestFeatureLevel", 0)).min().orElse(0);
+        if (level < supported) {
+            problems.add("The feature level is " + level + ", and all members support " + supported
+                    + ". Raise it when you no longer need a way back to the earlier version");
+        }
         Json running = status.at("running");
         running.texts("missingMembers").forEach(it -> problems.add(it + ": its followers are not counted"));
         running.list("invalidTokens")
@@ -100,6 +106,10 @@ public final class StatusReport {
         }
         for (Json application : running.list("applications")) {
             String name = application.text("name") + ": ";
+            if (application.number("sharedToken", 0) > 0) {
+                problems.add(name + "instances with the shared token, or without TLS: " + application.text("sharedToken")
+                        + ". Give them a token that reads only this application, from raft-config token create");
+            }
             boolean failsToStart = running.list("failedStarts").stream()
                     .anyMatch(it -> it.text("application").equals(application.text("name")));
             for (Json build : application.list("builds")) {

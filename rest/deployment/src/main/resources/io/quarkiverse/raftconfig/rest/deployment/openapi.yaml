@@ -3883,6 +3883,7 @@ components:
         revision: {type: integer, format: int64, description: The revision that this node has.}
         version: {type: string, description: The version of this extension on the node.}
         featureLevel: {type: integer, description: The version of formats and rules that the cluster uses.}
+        newestFeatureLevel: {type: integer, description: The newest feature level that this node supports. Missing if it has an earlier version.}
         schema: {type: string, description: The fingerprint of the schema of this build.}
         restartPending:
           type: integer

@@ -25,6 +25,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
@@ -105,6 +106,7 @@ public final class StatusReads {
                 .put("revision", state.revision())
                 .put("version", version.text())
                 .put("featureLevel", status.featureLevel())
+                .put("newestFeatureLevel", FeatureLevel.NEWEST)
                 .put("schema", schema.fingerprint())
                 .put("restartPending", outdatedValueFinder.find(name -> true).size())
                 .put("caughtUp", status.caughtUp())
