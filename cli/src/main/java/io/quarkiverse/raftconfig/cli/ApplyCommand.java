@@ -1,10 +1,7 @@
 package io.quarkiverse.raftconfig.cli;
 
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
-
-import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.client.Body;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
@@ -14,7 +11,6 @@ import io.quarkiverse.raftconfig.cli.client.Request;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 @Command(header = { "raft-config apply orders.properties --app orders",
         "raft-config apply .env --app orders --mode merge --dry-run" }, description = "Make the store equal to a file. Shows the changes, and asks.", footer = """
@@ -29,18 +25,10 @@ import picocli.CommandLine.Parameters;
                   - somebody removed a property that this source never wrote: it is created again;
                   - a temporary value ended: the end counts as a change by hand.""")
 final class ApplyCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "FILE", description = "A .properties, .yaml, .json or .env file, or ConfigMaps. - is standard input.")
-    Path file = Path.of("");
+    @Mixin
+    FileOptions file = new FileOptions();
 
-    @Option(names = "--format", paramLabel = "FORMAT", description = "properties, yaml, json, env or flagd. Default: the extension of the file.")
-    @Nullable
-    String format;
-
-    @Option(names = "--profile", paramLabel = "PROFILES", description = "With --app: the profiles of the file whose values apply. Default: prod.")
-    @Nullable
-    String profile;
-
-    @Option(names = "--unused", paramLabel = "reject|accept", description = "What happens to names that no running application uses. Default: reject, which finds typos.")
+    @Option(names = "--unused", hidden = true)
     String unused = "reject";
 
     @Option(names = "--exit-code", description = "With --dry-run: exit with 6 if there are changes or missing secrets.")
@@ -53,7 +41,7 @@ final class ApplyCommand implements Callable<Integer> {
     ImportOptions guards = new ImportOptions();
 
     @Mixin
-    ChangeOptions change = new ChangeOptions();
+    ChangeOptions change = new ChangeOptions(Objection.UNUSED);
 
     private final CommandContext context;
 
@@ -68,9 +56,8 @@ final class ApplyCommand implements Callable<Integer> {
         } else if (!unused.equals("reject") && !unused.equals("accept")) {
             throw CommandFailure.usage("--unused must be reject or accept.");
         }
-        FileArgument argument = new FileArgument(file);
-        Body content = argument.body(context, FileArgument.TEXT_BYTES_MAX);
-        GitFile origin = argument.isStandard() ? new GitFile("standard-input", null) : GitFile.of(file, guards.source != null);
+        Body content = file.content(context);
+        GitFile origin = file.origin(guards.source != null);
         Json response = new ConfirmedWrite(context, context.store(), guards.prefix,
                 asDryRun -> request(content, origin, asDryRun), UnaryOperator.identity())
                 .run(change.write.isDryRun, isConfirmed);
@@ -79,11 +66,8 @@ final class ApplyCommand implements Callable<Integer> {
     }
 
     private Request request(Body content, GitFile origin, boolean asDryRun) {
-        FileArgument argument = new FileArgument(file);
-        Request request = context.request("POST", "import").body(argument.mediaType(), content)
-                .with("format", format == null && argument.isEnv() ? "env" : format)
-                .with("profile", profile).with("unused", unused.equals("reject") ? unused : null)
-                .with("commit", origin.commit());
+        boolean acceptsUnused = "accept".equals(change.write.parameter(Objection.UNUSED, unused));
+        Request request = file.request(context, content, origin).with("unused", acceptsUnused ? null : "reject");
         return change.addTo(guards.addTo(request, origin.path()), asDryRun, context.terminal());
     }
 }

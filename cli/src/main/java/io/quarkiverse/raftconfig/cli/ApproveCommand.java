@@ -23,7 +23,7 @@ final class ApproveCommand implements Runnable {
     boolean isConfirmed;
 
     @Mixin
-    WriteOptions write = new WriteOptions();
+    WriteOptions write = new WriteOptions(Objection.UNJUDGED);
 
     @Mixin
     TrialOptions trialOptions = new TrialOptions();
@@ -46,7 +46,7 @@ final class ApproveCommand implements Runnable {
             context.confirm(ProposalReport.of(proposal), "Approve this in " + store.title() + "?");
         }
         Request request = write.addTo(context.request("POST", "proposals", id, "approval"), write.isDryRun);
-        Json response = store.send(trialOptions.addTo(request, context.terminal())).json();
+        Json response = store.send(trialOptions.addTo(request, write, context.terminal())).json();
         // A proposal may have shared names too, so all names are shown as they are stored.
         context.show(response, () -> new WriteReport(context.remedies(), null, new RestartAdvice(store)).of(response));
     }

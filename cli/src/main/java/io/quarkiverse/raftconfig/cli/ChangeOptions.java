@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.cli;
 
 import java.util.Map;
 import java.util.Stack;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ final class ChangeOptions {
     private static final String USUAL_TRIAL = "20s";
 
     @Mixin
-    WriteOptions write = new WriteOptions();
+    WriteOptions write;
 
     @Mixin
     AuthorOptions author = new AuthorOptions();
@@ -30,15 +31,21 @@ final class ChangeOptions {
     @Nullable
     String trial;
 
-    @Option(names = "--unknown", paramLabel = "accept", description = "Store a name that the application does not know yet.")
+    @Option(names = "--unknown", hidden = true)
     @Nullable
     String unknown;
 
+    /** @param more the objections that the command can meet, besides those to every write of new values */
+    ChangeOptions(Objection... more) {
+        write = new WriteOptions(
+                Stream.concat(Stream.of(Objection.UNKNOWN, Objection.UNJUDGED), Stream.of(more)).toArray(Objection[]::new));
+    }
+
     /** A dry run has no trial. */
     Request addTo(Request request, boolean asDryRun, Terminal terminal) {
-        author.addTo(write.addTo(request, asDryRun)).with("unknown", unknown)
+        author.addTo(write.addTo(request, asDryRun)).with("unknown", write.parameter(Objection.UNKNOWN, unknown))
                 .with("trial", asDryRun && !"none".equals(trial) ? null : trial);
-        return asDryRun ? request : trialOptions.addTo(request, terminal);
+        return asDryRun ? request : trialOptions.addTo(request, write, terminal);
     }
 
     /** Keeps {@code --trial} from taking the name of a property or a file for its duration. */

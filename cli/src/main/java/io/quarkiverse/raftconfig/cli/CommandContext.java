@@ -4,6 +4,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -92,7 +93,12 @@ final class CommandContext {
     /** Called when the arguments are parsed. */
     void select(CommandSpec subcommand) {
         Object first = subcommand.positionalParameters().isEmpty() ? null : subcommand.positionalParameters().get(0).getValue();
-        remedies = new Remedies(subcommand.optionsMap().keySet(),
+        Set<String> options = new HashSet<>(subcommand.optionsMap().keySet());
+        WriteOptions.of(subcommand).ifPresent(write -> {
+            write.requireKnownObjections();
+            write.objections().forEach(it -> options.add("--accept=" + it.word()));
+        });
+        remedies = new Remedies(options,
                 first instanceof Path file ? "The file " + file : "The value");
     }
 

@@ -22,7 +22,12 @@ import io.quarkiverse.raftconfig.cli.report.WriteReport;
  * @param completion adds to a response what only the caller knows
  */
 record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable String prefix, Function<Boolean, Request> request,
-        UnaryOperator<Json> completion) {
+        UnaryOperator<Json> completion, WriteReport report) {
+
+    ConfirmedWrite(CommandContext context, StoreClient store, @Nullable String prefix, Function<Boolean, Request> request,
+            UnaryOperator<Json> completion) {
+        this(context, store, prefix, request, completion, context.writeReport(store));
+    }
 
     /**
      * Shows the response, and returns it.
@@ -30,8 +35,7 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
      * @param isConfirmed whether to write without a question
      */
     Json run(boolean isDryRun, boolean isConfirmed) {
-        WriteReport report = context.writeReport(store);
-        Result result = isDryRun ? new Result(preview(), Json.MISSING) : write(isConfirmed, report);
+        Result result = isDryRun ? new Result(preview(), Json.MISSING) : write(isConfirmed);
         context.show(result.response, () -> result.shown.isMissing() ? report.of(result.response)
                 : report.after(result.shown, result.response));
         return result.response;
@@ -50,7 +54,7 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
         return completion.apply(store.send(request.apply(true).header("If-Match", "*")).json());
     }
 
-    private Result write(boolean isConfirmed, WriteReport report) {
+    private Result write(boolean isConfirmed) {
         Json shown = Json.MISSING;
         long deadline = store.deadline();
         while (true) {
@@ -61,7 +65,7 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
                 if (isEmpty(preview)) {
                     return new Result(preview.with("dryRun", null).with("revision", Long.valueOf(revision)), Json.MISSING);
                 } else if (shown.isMissing() || !actions(preview).equals(actions(shown))) {
-                    context.confirm(report.of(preview), "Make these changes in " + store.title() + "?");
+                    context.confirm(report.beforeQuestion(preview), "Make these changes in " + store.title() + "?");
                     shown = preview;
                     deadline = store.deadline();
                 }

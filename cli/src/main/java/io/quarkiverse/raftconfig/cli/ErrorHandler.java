@@ -25,17 +25,17 @@ record ErrorHandler(
         CommandContext context) implements IExecutionStrategy, IParameterExceptionHandler, IExecutionExceptionHandler {
     /** The commands of similar tools, with ours. */
     private static final Map<String, String> SYNONYMS = Map.of("delete", "unset", "del", "unset", "rm", "unset", "remove",
-            "unset", "put", "set", "write", "set", "read", "get", "ls", "list", "import", "apply");
+            "unset", "put", "set", "write", "set", "read", "get", "ls", "list");
 
     @Override
     public int execute(ParseResult parsed) {
+        List<CommandLine> commands = parsed.asCommandLineList();
         try {
             CommandFailure.throwIfUndecoded("An argument", String.join(" ", parsed.originalArgs()));
+            context.select(commands.get(commands.size() - 1).getCommandSpec());
         } catch (CommandFailure failure) {
             return report(failure);
         }
-        List<CommandLine> commands = parsed.asCommandLineList();
-        context.select(commands.get(commands.size() - 1).getCommandSpec());
         if (commands.stream().anyMatch(CommandLine::isUsageHelpRequested)) {
             HelpLayout.apply(commands.get(0));
         }
@@ -69,7 +69,7 @@ record ErrorHandler(
     public int handleParseException(ParameterException error, String[] arguments) {
         List<String> lines = new ArrayList<>();
         if (error instanceof UnmatchedArgumentException unmatched) {
-            lines.add(withoutValues(unmatched));
+            lines.add(withoutValues(unmatched, arguments));
             Stream.concat(synonym(unmatched), unmatched.getSuggestions().stream()).limit(1)
                     .forEach(it -> lines.add("Did you mean " + it + "?"));
         } else {
@@ -86,11 +86,12 @@ record ErrorHandler(
     }
 
     /** Picocli would repeat the arguments, and one of them may be a secret. */
-    private static String withoutValues(UnmatchedArgumentException error) {
+    private static String withoutValues(UnmatchedArgumentException error, String[] arguments) {
         String first = error.getUnmatched().isEmpty() ? "" : error.getUnmatched().get(0).replaceFirst("(?s)=.*", "");
-        if (first.startsWith("-")) {
-            return "Unknown option" + (first.matches("--[a-z-]+") ? " " + first : "")
-                    + ". Put -- before a value that begins with a hyphen.";
+        boolean hasDelimiter = List.of(arguments).contains("--");
+        if (first.startsWith(hasDelimiter ? "--" : "-")) {
+            return "Unknown option" + (first.matches("--[a-z-]+") ? " " + first : "") + "."
+                    + (hasDelimiter ? "" : " Put -- before a value that begins with a hyphen.");
         }
         return error.getCommandLine().getSubcommands().isEmpty() ? "Too many arguments. Put a value with spaces in quotes."
                 : "Unknown command.";

@@ -15,8 +15,8 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Arranges each help: the examples in its {@code header}, the usual options, and last those for rare cases. */
 final class HelpLayout {
-    private static final Set<String> RARE = Set.of("--approval", "--await", "--force", "--leave-out", "--local",
-            "--max-removals", "--no-secret", "--source", "--timeout", "--unjudged", "--unknown", "--unreadable");
+    private static final Set<String> RARE = Set.of("--accept", "--approval", "--await", "--leave-out", "--local",
+            "--max-removals", "--no-secret", "--source", "--timeout");
     private static final int WIDTH = 100;
 
     private HelpLayout() {
@@ -33,7 +33,7 @@ final class HelpLayout {
         sections.put(UsageMessageSpec.SECTION_KEY_HEADER, HelpLayout::examples);
         sections.put(UsageMessageSpec.SECTION_KEY_SYNOPSIS, help -> help.abbreviatedSynopsis());
         sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST,
-                help -> options(help, "Options", false) + options(help, "Options for rare cases", true));
+                help -> options(help, "Options", false) + options(help, "Options for rare cases", true) + objections(help));
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING,
                 help -> help.subcommands().isEmpty() ? "" : "\nCommands:\n");
         sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, HelpLayout::commands);
@@ -47,7 +47,13 @@ final class HelpLayout {
 
     private static String options(Help help, String heading, boolean areRare) {
         return "\n" + heading + ":\n" + help.optionListExcludingGroups(help.commandSpec().options().stream()
-                .filter(it -> RARE.contains(it.longestName()) == areRare).toList());
+                .filter(it -> !it.hidden() && RARE.contains(it.longestName()) == areRare).toList());
+    }
+
+    private static String objections(Help help) {
+        return WriteOptions.of(help.commandSpec()).map(write -> write.objections().stream()
+                .map(it -> String.format(Locale.ROOT, "  %-11s %s\n", it.word(), it.meaning()))
+                .collect(Collectors.joining("", "\nObjections for --accept:\n", ""))).orElse("");
     }
 
     /** Picocli would show the header of each command in place of its description. */

@@ -1,5 +1,9 @@
 package io.quarkiverse.raftconfig.cli;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(header = { "raft-config history --app orders",
-        "raft-config history greeting --app orders" }, description = "Show who has changed what, the newest revision first.")
+        "raft-config history greeting --app orders --since 2h --by ann" }, description = "Show who has changed what, the newest revision first.")
 final class HistoryCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Only this property.")
     @Nullable
@@ -25,6 +29,14 @@ final class HistoryCommand implements Runnable {
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only names that begin with this.")
     @Nullable
     String prefix;
+
+    @Option(names = "--since", paramLabel = "TIME", description = "Only changes of the last 30m, 8h or 7d; or from a day in UTC, such as 2026-12-27; or from a time, such as 2026-12-27T09:00:00Z.")
+    @Nullable
+    String since;
+
+    @Option(names = "--by", paramLabel = "USER", description = "Only changes by users whose name has this part, in upper or lower case.")
+    @Nullable
+    String by;
 
     @Option(names = { "-n", "--limit" }, paramLabel = "COUNT", description = "The number of revisions. Default: 20.")
     int limit = 20;
@@ -40,9 +52,12 @@ final class HistoryCommand implements Runnable {
         if (name != null && prefix != null) {
             throw CommandFailure.usage("Give either a name or --prefix.");
         }
-        Request request = name == null ? context.request("GET", "revisions").with("prefix", prefix)
-                : context.request("GET", "properties", name, "history");
-        Json stored = context.readPages(request, "revisions", limit);
+        Instant start = since == null ? null : timeOf(since);
+        Json stored = name == null
+                ? context.readPages(
+                        context.request("GET", "revisions").with("prefix", prefix).with("since", start).with("by", by),
+                        "revisions", limit)
+                : historyOf(name, start);
         if (stored.list("revisions").isEmpty()) {
             KnownApplications.warnIfUnknown(context);
         }
@@ -57,6 +72,32 @@ final class HistoryCommand implements Runnable {
             }
             return table.lines();
         });
+    }
+
+    /** The store does not filter the history of one property. */
+    private Json historyOf(String property, @Nullable Instant start) {
+        Request request = context.request("GET", "properties", property, "history");
+        if (start == null && by == null) {
+            return context.readPages(request, "revisions", limit);
+        }
+        String part = by == null ? "" : by.toLowerCase(Locale.ROOT);
+        Json all = context.readPages(request, "revisions", Integer.MAX_VALUE);
+        return all.with("revisions", all.list("revisions").stream()
+                .filter(it -> it.text("by").toLowerCase(Locale.ROOT).contains(part))
+                .filter(it -> start == null || !Instant.parse(it.text("at")).isBefore(start)).limit(Math.max(limit, 0))
+                .toList());
+    }
+
+    private static Instant timeOf(String text) {
+        try {
+            if (text.matches("\\d{1,5}[smhd]")) {
+                return Instant.now().minus(Duration.parse((text.endsWith("d") ? "P" : "PT") + text));
+            }
+            return OffsetDateTime.parse(text.contains("T") ? text : text + "T00:00:00Z").toInstant();
+        } catch (DateTimeParseException e) {
+            throw CommandFailure.usage(
+                    "--since must be a duration such as 8h or 7d, a day such as 2026-12-27, or a time such as 2026-12-27T09:00:00Z.");
+        }
     }
 
     /** In the history of one property, a revision is also its change. */

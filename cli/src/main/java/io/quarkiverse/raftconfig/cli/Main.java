@@ -12,10 +12,15 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.cli.terminal.StreamKind;
 import io.quarkiverse.raftconfig.cli.terminal.SystemKeyboard;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Parses the arguments, and runs the command that they name. */
 public final class Main {
@@ -43,6 +48,10 @@ public final class Main {
             return run(terminal, environment,
                     Stream.concat(Stream.of(arguments).skip(1), Stream.of("--help")).toArray(String[]::new));
         }
+        return run(terminal, environment, arguments, true);
+    }
+
+    private static int run(Terminal terminal, Map<String, String> environment, String[] arguments, boolean mayReorder) {
         CommandContext context = new CommandContext(terminal, environment);
         Map<String, Function<CommandContext, Object>> commands = commands();
         if (arguments.length > 0 && commands.containsKey(arguments[0]) && !arguments[0].equals("completion")) {
@@ -56,8 +65,33 @@ public final class Main {
         line.setPosixClusteredShortOptionsAllowed(false);
         // A value may begin with @, so that is not the name of a file with arguments.
         return line.setExpandAtFiles(false).setOut(writer(terminal.out())).setErr(terminal.err())
-                .setExecutionStrategy(errors).setParameterExceptionHandler(errors).setExecutionExceptionHandler(errors)
-                .execute(arguments);
+                .setExecutionStrategy(errors).setExecutionExceptionHandler(errors)
+                .setParameterExceptionHandler((error, given) -> {
+                    String[] reordered = mayReorder ? withOptionsBeforeDelimiter(error, List.of(given)) : null;
+                    return reordered == null ? errors.handleParseException(error, given)
+                            : run(terminal, environment, reordered, false);
+                }).execute(arguments);
+    }
+
+    /**
+     * In {@code set NAME -- -Xmx512m --app orders}, the options go on after the value, because the command has all its
+     * parameters
+     * then. Picocli takes everything after {@code --} for parameters, and rejects those that are left over.
+     *
+     * @return null unless the left-over arguments begin with an option of the command
+     */
+    private static String @Nullable [] withOptionsBeforeDelimiter(ParameterException error, List<String> arguments) {
+        List<String> rest = error instanceof UnmatchedArgumentException unmatched ? unmatched.getUnmatched() : List.of();
+        int delimiter = arguments.indexOf("--");
+        int start = arguments.size() - rest.size();
+        if (rest.isEmpty() || delimiter < 0 || start <= delimiter || !arguments.subList(start, arguments.size()).equals(rest)) {
+            return null;
+        }
+        OptionSpec first = error.getCommandLine().getCommandSpec().optionsMap().get(rest.get(0).replaceFirst("(?s)=.*", ""));
+        // A value that lacks its quotes may end with -h, and the help would succeed without a write.
+        return first == null || first.usageHelp() ? null
+                : Stream.of(arguments.subList(0, delimiter), rest, arguments.subList(delimiter, start)).flatMap(List::stream)
+                        .toArray(String[]::new);
     }
 
     private static Map<String, Function<CommandContext, Object>> commands() {
@@ -72,6 +106,7 @@ public final class Main {
         commands.put("plans", PlansCommand::new);
         commands.put("cancel", CancelCommand::new);
         commands.put("watch", WatchCommand::new);
+        commands.put("import", ImportCommand::new);
         commands.put("apply", ApplyCommand::new);
         commands.put("export", ExportCommand::new);
         commands.put("diff", DiffCommand::new);

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 
 /** The options that say which applications take part in a trial, and when it passes. */
 final class TrialOptions {
-    @Option(names = "--unjudged", paramLabel = "accept", description = "Pass a trial although no request has used the values.")
+    @Option(names = "--unjudged", hidden = true)
     @Nullable
     String unjudged;
 
@@ -17,7 +17,8 @@ final class TrialOptions {
     @Nullable
     String leaveOut;
 
-    Request addTo(Request request, Terminal terminal) {
-        return request.with("unjudged", unjudged).with("leaveOut", leaveOut).onEvent(new TrialProgress(terminal));
+    Request addTo(Request request, WriteOptions write, Terminal terminal) {
+        return request.with("unjudged", write.parameter(Objection.UNJUDGED, unjudged)).with("leaveOut", leaveOut)
+                .onEvent(new TrialProgress(terminal));
     }
 }

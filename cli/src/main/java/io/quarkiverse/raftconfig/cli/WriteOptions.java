@@ -1,8 +1,16 @@
 package io.quarkiverse.raftconfig.cli;
 
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** The options of every write of properties. */
@@ -10,19 +18,54 @@ final class WriteOptions {
     @Option(names = "--dry-run", description = "Check the change and show it, but don't make it.")
     boolean isDryRun;
 
-    @Option(names = "--force", description = "Write even if an application that reads the values is down, or too slow to check them.")
-    boolean isForced;
+    @Option(names = "--accept", split = ",", hideParamSyntax = true, paramLabel = "OBJECTIONS", description = "Write in spite of these objections, separated by commas. They are listed below.")
+    List<String> accepted = new ArrayList<>();
 
     @Option(names = "--await", description = "Wait until the running instances use the change, and list those that don't.")
     boolean awaits;
 
-    @Option(names = "--unreadable", paramLabel = "accept", description = "Encrypt a secret although a running application lacks the key. For administrators.")
+    /** Like the other hidden options, this is the earlier spelling of a value of {@code --accept}. Scripts still use it. */
+    @Option(names = "--force", hidden = true)
+    boolean isForced;
+
+    @Option(names = "--unreadable", hidden = true)
     @Nullable
     String unreadable;
 
+    private final Set<Objection> objections = EnumSet.of(Objection.UNCHECKED, Objection.UNREADABLE);
+
+    /** @param more the objections that the command can meet, besides those to every write */
+    WriteOptions(Objection... more) {
+        objections.addAll(List.of(more));
+    }
+
+    /** Empty for a command that has no {@code --accept}. */
+    static Optional<WriteOptions> of(CommandSpec command) {
+        return command.userObject() instanceof WriteOptions options ? Optional.of(options)
+                : command.mixins().values().stream().flatMap(it -> of(it).stream()).findFirst();
+    }
+
+    List<Objection> objections() {
+        return List.copyOf(objections);
+    }
+
+    void requireKnownObjections() {
+        List<String> words = objections.stream().map(Objection::word).toList();
+        if (!words.containsAll(accepted)) {
+            throw CommandFailure.usage("For this command, --accept takes one or more of: " + String.join(",", words));
+        }
+    }
+
+    /** The value for the parameter of the HTTP API that is named after {@code objection}. */
+    @Nullable
+    String parameter(Objection objection, @Nullable String otherwise) {
+        return accepted.contains(objection.word()) ? "accept" : otherwise;
+    }
+
     /** A dry run has no idempotency key, because it changes nothing. */
     Request addTo(Request request, boolean asDryRun) {
-        request.with("unchecked", isForced ? "accept" : "reject").with("unreadable", unreadable).dryRun(asDryRun);
+        request.with("unchecked", parameter(Objection.UNCHECKED, isForced ? "accept" : "reject"))
+                .with("unreadable", parameter(Objection.UNREADABLE, unreadable)).dryRun(asDryRun);
         return asDryRun ? request : request.with("await", awaits ? "applied" : null).idempotent();
     }
 }

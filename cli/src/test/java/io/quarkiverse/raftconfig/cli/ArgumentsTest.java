@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,13 +42,50 @@ class ArgumentsTest {
         assertThat(store.requests().get(0).body()).isEqualTo(value);
     }
 
-    @Test
-    void anUncheckedWriteNeedsForce() {
-        user.run("set", "x", "1").success();
-        user.run("set", "x", "1", "--force").success();
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            set x 1                | unchecked  | --force
+            set x 1                | unknown    | --unknown accept
+            set x 1 --trial        | unjudged   | --unjudged accept
+            set x 1                | unreadable | --unreadable=accept
+            approve 7 --yes        | unjudged   | --unjudged accept
+            rollback 7 --dry-run   | unchecked  | --force
+            apply - --dry-run      | unused     | --unused accept
+            """)
+    void acceptReplacesTheEarlierOptionsWhichStillWork(String command, String objection, String earlier) {
+        List<String> targets = Stream.of("", " --accept " + objection, " " + earlier).map(options -> {
+            user.run((command + options + " --json").split(" ")).success();
+            return store.requests().get(store.requests().size() - 1).target();
+        }).toList();
 
-        assertThat(store.requests().get(0).target()).contains("unchecked=reject");
-        assertThat(store.requests().get(1).target()).contains("unchecked=accept");
+        assertThat(targets.get(1)).isNotEqualTo(targets.get(0)).isEqualTo(targets.get(2));
+        assertThat(user.run(command.split(" ", 2)[0], "--help").success()).contains("\n  " + objection + " ")
+                .doesNotContain(earlier.split("[ =]", 2)[0]);
+    }
+
+    @Test
+    void acceptsOnlyTheNamedObjections() {
+        user.run("set", "--accept", "unknown,unreadable", "x", "1").success();
+        user.run("set", "x", "1", "--accept=unknown", "--accept=unchecked").success();
+
+        assertThat(store.requests().get(0).target()).contains("unknown=accept", "unreadable=accept", "unchecked=reject");
+        assertThat(store.requests().get(1).target()).contains("unknown=accept", "unchecked=accept")
+                .doesNotContain("unreadable");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            set x -- -Xmx512m --app orders      | -Xmx512m
+            set x -- -Xmx512m --app=orders      | -Xmx512m
+            set -- x -Xmx512m -a orders --trial | -Xmx512m
+            set x --app orders -- -Xmx512m      | -Xmx512m
+            set x -- --app --app orders         | --app
+            """)
+    void optionsMayFollowAValueThatBeginsWithAHyphen(String arguments, String value) {
+        user.run(arguments.split(" ")).success();
+
+        assertThat(store.writes()).singleElement()
+                .matches(it -> it.target().startsWith("/properties/x?application=orders") && it.body().equals(value));
     }
 
     @Test
@@ -86,6 +124,14 @@ class ArgumentsTest {
             set x 1 -pcanary                      | Unknown option.
             set x -hcanary                        | Put -- before a value
             set x can\uFFFDary                    | LC_ALL=C.UTF-8
+            set x -- -a -canary                   | Too many arguments
+            set x -- -canary -h                   | Too many arguments
+            set x -- -canary --ap orders          | Unknown option --ap.
+            set x 1 --accept canary               | unchecked,unknown,unjudged,unreadable
+            rollback 1 --accept unknown           | one or more of: unchecked,unreadable
+            import pom.xml                        | --app orders
+            history --since canary                | --since must be
+            history --since 2026-13-01            | --since must be
             histroy                               | Did you mean history?
             unset ..                              | is not a valid name
             token withdraw canary.x --app orders  | not the id of a token
@@ -120,7 +166,7 @@ class ArgumentsTest {
     @Test
     void theOptionsForRareCasesComeLast() {
         assertThat(user.run("set", "--help").success()).containsSubsequence("Options:", "--for", "--trial",
-                "Options for rare cases:", "--unjudged");
+                "Options for rare cases:", "--accept");
     }
 
     @Test

@@ -37,7 +37,8 @@ class CommandPageTest {
         String help = new User().run(with(command, "--help").toArray(String[]::new)).success();
         page.append(command.isEmpty() ? "" : "\n## " + String.join(" ", command) + "\n").append("\n```text\n").append(help)
                 .append("```\n");
-        COMMAND.matcher(help).results().forEach(it -> addHelp(with(command, it.group(1)), page));
+        COMMAND.matcher(help.replaceFirst("(?s)Objections for.*", "")).results()
+                .forEach(it -> addHelp(with(command, it.group(1)), page));
     }
 
     private static List<String> with(List<String> arguments, String last) {

@@ -32,8 +32,8 @@ class RejectionsTest {
     void suggestsOnlyOptionsOfTheRunningSubcommand() {
         rejectFor("{'field':'x','message':'is withheld','code':'secret-withheld'}");
 
-        assertThat(user.run("set", "x", "1").failure(1)).contains("--secret", "--unreadable=accept");
-        assertThat(user.run("approve", "7", "--yes").failure(1)).contains("--unreadable=accept").doesNotContain("--secret");
+        assertThat(user.run("set", "x", "1").failure(1)).contains("--secret", "--accept=unreadable");
+        assertThat(user.run("approve", "7", "--yes").failure(1)).contains("--accept=unreadable").doesNotContain("--secret");
         assertThat(user.run("reject", "7").failure(1)).endsWith("! x is withheld\n");
     }
 
@@ -56,7 +56,7 @@ class RejectionsTest {
                 Not allowed. Nothing was changed. To import the other properties, add --skip=refused.
 
                 Rejected:
-                ! Each of the next 2 properties is unused. To import it anyway, add --unused=accept.
+                ! Each of the next 2 properties is unused. To import it anyway, add --accept=unused.
                 !   a
                 !   b
                 """);
@@ -66,14 +66,14 @@ class RejectionsTest {
     void aSkippedPropertyHasARemedyToo() throws IOException {
         store.answer(json("{'dryRun':true,'skipped':[{'name':'format','reason':'is unused','code':'unused-name'}]}"));
 
-        assertThat(apply().success()).contains("! format is unused. To import it anyway, add --unused=accept.");
+        assertThat(apply().success()).contains("! format is unused. To import it anyway, add --accept=unused.");
     }
 
     @Test
     void theRemedyForAWriteThroughAFollowerNeedsAMember() {
         rejectFor("{'field':'write','message':'is rejected','code':'unknown-name','arguments':{'forwarded':'true'}}");
 
-        assertThat(user.run("set", "x", "1").failure(1)).contains("--unknown=accept", "name a member in --store");
+        assertThat(user.run("set", "x", "1").failure(1)).contains("--accept=unknown", "name a member in --store");
     }
 
     @Test

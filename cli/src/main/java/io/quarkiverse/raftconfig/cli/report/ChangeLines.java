@@ -106,17 +106,21 @@ public final class ChangeLines {
     }
 
     static String drift(Json drift) {
+        return "! " + drift.text("name") + " " + reasonOfDrift(drift);
+    }
+
+    static String reasonOfDrift(Json drift) {
         String at = ValueFormat.time(drift.text("at"));
         String who = (drift.text("by").isEmpty() ? "" : " by " + drift.text("by")) + " in revision " + drift.text("revision");
         String why = drift.has("comment") ? ": " + ValueFormat.quoted(drift.text("comment")) : "";
-        return "! " + drift.text("name") + switch (drift.text("kind")) {
-            case "WRITTEN" -> " was written" + who + " at " + at + why;
-            case "REMOVED" -> " was removed" + who + " at " + at + why;
-            case "PLANNED" -> " has a change for " + at + ", planned" + who + why;
+        return switch (drift.text("kind")) {
+            case "WRITTEN" -> "was written" + who + " at " + at + why;
+            case "REMOVED" -> "was removed" + who + " at " + at + why;
+            case "PLANNED" -> "has a change for " + at + ", planned" + who + why;
             case "OVERRIDDEN" ->
-                " is overridden by " + ValueFormat.source(drift.text("source")) + " in the deployment of "
+                "is overridden by " + ValueFormat.source(drift.text("source")) + " in the deployment of "
                         + drift.text("application");
-            default -> " is new, or was removed in a revision that the history no longer has";
+            default -> "is new, or was removed in a revision that the history no longer has";
         };
     }
 

@@ -16,11 +16,12 @@ import io.quarkiverse.raftconfig.cli.client.Json;
  * What a user of the command can do about a rejection. The message of the store says what is wrong, and may change. So a remedy
  * is chosen by the {@code code} of the reason alone. A reason without a known code gets none.
  *
- * @param options the names of the options of the running subcommand. A remedy that names any other option is left out
+ * @param options the names of the options of the running subcommand, and its objections as in
+ *        {@code --accept=unknown}. A remedy that names any other option is left out
  * @param body what the running subcommand sends, such as {@code The file a.yaml}
  */
 public record Remedies(Set<String> options, String body) {
-    private static final String ACCEPT_UNREADABLE = "An administrator can go on anyway, with --unreadable=accept.";
+    private static final String ACCEPT_UNREADABLE = "An administrator can go on anyway, with --accept=unreadable.";
     private static final String LIST_PROPOSALS = "raft-config proposals lists the open proposals.";
 
     /** A name in braces stands for that argument of the reason. */
@@ -28,10 +29,10 @@ public record Remedies(Set<String> options, String body) {
             // Names
             remedy("name-reserved", "To plan its change, add --at or --for."),
             remedy("needs-application", "Add --app."),
-            remedy("unconfirmed-setting", "To store it anyway, add --unknown=accept."),
-            remedy("unknown-name", "To store it for a later release, add --unknown=accept."),
-            remedy("unused-name", "To import it anyway, add --unused=accept."),
-            remedy("unchecked", "To store the values anyway, add --force."),
+            remedy("unconfirmed-setting", "To store it anyway, add --accept=unknown."),
+            remedy("unknown-name", "To store it for a later release, add --accept=unknown."),
+            remedy("unused-name", "To import it anyway, add --accept=unused."),
+            remedy("unchecked", "To store the values anyway, add --accept=unchecked."),
             // Secrets
             remedy("must-be-secret", "To write it as a secret, add --secret, and pass the value on standard input."),
             remedy("secret-exists", "To overwrite it, pass the value with --secret or --stdin."),
@@ -43,7 +44,7 @@ public record Remedies(Set<String> options, String body) {
             remedy("trial-required", "Add --trial.", "An administrator can write it at once, with --trial=none and --comment."),
             remedy("trial-required-later", "Make the change when it is due, with --trial instead of --at.",
                     "An administrator can plan it, with --trial=none and --comment."),
-            remedy("trial-unjudged", "To write the values anyway, add --unjudged=accept."),
+            remedy("trial-unjudged", "To write the values anyway, add --accept=unjudged."),
             remedy("needs-trial", "Add --trial."),
             // Approvals
             remedy("approval-unavailable", "An administrator can write it at once, with --approval=none and --comment."),
@@ -69,11 +70,12 @@ public record Remedies(Set<String> options, String body) {
 
     /** The options that set a parameter of the HTTP API. */
     private static final Map<String, String> BY_PARAMETER = Map.ofEntries(entry("application", "--app"), entry("at", "--at"),
-            entry("until", "--for"), entry("comment", "--comment"), entry("trial", "--trial"), entry("unjudged", "--unjudged"),
+            entry("until", "--for"), entry("comment", "--comment"), entry("trial", "--trial"),
+            entry("unjudged", "--accept=unjudged"),
             entry("leaveOut", "--leave-out"), entry("maxRemovals", "--max-removals"), entry("profile", "--profile"),
             entry("format", "--format"));
 
-    private static final Pattern OPTION = Pattern.compile("--[a-z-]+");
+    private static final Pattern OPTION = Pattern.compile("--accept=[a-z-]+|--[a-z-]+");
     private static final Pattern ARGUMENT = Pattern.compile("\\{(\\w+)}");
 
     private static Map.Entry<String, List<String>> remedy(String code, String... sentences) {

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,28 +15,64 @@ import io.quarkiverse.raftconfig.cli.client.Json;
  * Shows the response to a write or a dry run. Warnings come before the changes, because a pipeline may cut a long text.
  *
  * @param application of {@code --app}; null to show names as they are stored
+ * @param endsWithRestOfFile whether one last list has all that the store has not taken from a file, whatever the reason
  */
-public record WriteReport(Remedies remedies, @Nullable String application, RestartAdvice restartAdvice) {
+public record WriteReport(Remedies remedies, @Nullable String application, RestartAdvice restartAdvice,
+        boolean endsWithRestOfFile) {
 
     /** All applications read these profiles. */
     private static final Pattern SHARED = Pattern.compile("(?s)(?:%(?:prod|dev|test)\\.|[^%]).*");
+    private static final Set<String> REST_OF_FILE = Set.of("skipped", "drift", "missingSecrets", "unresolvedVariables");
     private static final String BY_ALL = "shared by all applications";
 
+    public WriteReport(Remedies remedies, @Nullable String application, RestartAdvice restartAdvice) {
+        this(remedies, application, restartAdvice, false);
+    }
+
+    public WriteReport endingWithRestOfFile() {
+        return new WriteReport(remedies, application, restartAdvice, true);
+    }
+
     public List<String> of(Json response) {
+        return ended(start(response), response);
+    }
+
+    /** The rest of a file is shown once, after the write. */
+    public List<String> beforeQuestion(Json preview) {
+        return start(preview).lines();
+    }
+
+    private SectionedReport start(Json response) {
         List<Json> changes = changes(response);
         if (changes.size() != 1 || response.has("proposal") || (response.has("needsApproval") && !response.has("name"))) {
-            return report(response, summary(response), true).lines();
+            return report(response, summary(response), true);
         }
         Json change = changes.get(0);
         String line = ChangeLines.of(OwnNames.shorten(change, application), isShared(change) ? List.of(BY_ALL) : List.of());
         return report(response, (response.has("dryRun") ? "Dry run" : "Revision " + response.text("revision")) + ": " + line,
-                false).lines();
+                false);
     }
 
     /** Without what the user has already seen in {@code preview}. */
     public List<String> after(Json preview, Json response) {
         SectionedReport report = report(response, summary(response), false);
         report.leaveOut(report(preview, "", false));
+        return ended(report, response);
+    }
+
+    private List<String> ended(SectionedReport report, Json stored) {
+        if (endsWithRestOfFile) {
+            Json response = OwnNames.shorten(stored, application);
+            List<Json> rest = new ArrayList<>(skipped(response));
+            response.list("drift").forEach(it -> rest.add(leftOut(it.text("name"), ChangeLines.reasonOfDrift(it))));
+            response.texts("missingSecrets").forEach(it -> rest.add(leftOut(it, "is a secret that the store lacks")));
+            response.texts("unresolvedVariables").forEach(
+                    it -> rest
+                            .add(leftOut(it, "matches no declared property, so the application may not find it in the store")));
+            // The store ignores these without a word.
+            rest.add(leftOut("Any values", "for other profiles, such as %dev. and %test., are not imported"));
+            report.warnByReason("Keep these in the file", rest, WriteReport::subject, "reason", remedies);
+        }
         return report.lines();
     }
 
@@ -42,6 +80,9 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
         Json response = OwnNames.shorten(stored, application);
         List<Json> changes = changes(response);
         SectionedReport report = new SectionedReport(summary);
+        if (endsWithRestOfFile) {
+            response = response.only(it -> !REST_OF_FILE.contains(it));
+        }
         report.add("Changed by others", response.list("drift"), ChangeLines::drift);
         report.warn("Secrets that the store lacks", response.texts("missingSecrets"));
         report.warn("Secrets that keep their stored value. To change one, use set --secret", response.texts("keptSecrets"));
@@ -64,11 +105,33 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
         report.warn("Why a restart is needed", restartAdvice.of(changes(stored)));
         report.add("Tried on", response.at("trial").list("instances"),
                 it -> "= " + it.text("application") + " on " + it.text("node") + ": " + it.text("text"));
-        report.warnByReason("Left out",
-                response.list("skipped").stream().map(it -> it.with("code", codeWithRemedy(it))).toList(),
-                it -> it.text("name").equals("body") ? "The file" : it.text("name"), "reason", remedies);
+        report.warnByReason("Left out", Stream.concat(skipped(response).stream(), keptDrift(response)).toList(),
+                WriteReport::subject, "reason", remedies);
         report.add("Same value, written again to record the source", response.texts("confirmed"), it -> "= " + it);
         return report;
+    }
+
+    private static List<Json> skipped(Json response) {
+        return response.list("skipped").stream().map(it -> it.with("code", codeWithRemedy(it))).toList();
+    }
+
+    /** The store lists the drift that it keeps in the same field as the drift that it overwrites. */
+    private static Stream<Json> keptDrift(Json response) {
+        // The response to a repeated request may lack the changes.
+        if (!response.has("changes") && !response.has("proposal")) {
+            return Stream.empty();
+        }
+        Set<String> written = changes(response).stream().map(it -> it.text("name")).collect(Collectors.toSet());
+        return response.list("drift").stream().map(it -> it.text("name")).distinct().filter(it -> !written.contains(it))
+                .map(it -> leftOut(it, "was changed by others"));
+    }
+
+    private static Json leftOut(String name, String reason) {
+        return Json.EMPTY.with("name", name).with("reason", reason);
+    }
+
+    private static String subject(Json leftOut) {
+        return leftOut.text("name").equals("body") ? "The file" : leftOut.text("name");
     }
 
     /** The remedy for another object is to skip it, which has happened. */

@@ -143,7 +143,7 @@ class CommandLineIT {
     @Test
     void promotesValuesButNoSecretsAndKeepsWhatProductionHasChanged() {
         // given staging with values, a secret and a log level of an application that does not run
-        assertThat(SHELL.run("raft-config set size 1 --app billing").failure(1)).contains("billing", "add --force");
+        assertThat(SHELL.run("raft-config set size 1 --app billing").failure(1)).contains("billing", "add --accept=unchecked");
         SHELL.run(AS_ADMIN + """
                 raft-config set size 1 --app billing --force
                 raft-config set 'urls."a.b"' '$$1 \\ x' --app billing --force
@@ -212,16 +212,16 @@ class CommandLineIT {
 
         // when the command is rejected, then the wording of the store changes neither its exit code nor its options
         try (RewordingProxy proxy = new RewordingProxy(PRODUCTION.replicas().get(0).uri())) {
-            assertRejected(proxy, "set c 1 --app words", 1, "--force");
+            assertRejected(proxy, "set c 1 --app words", 1, "--accept=unchecked");
             assertRejected(proxy, "set key 1 --app words --force", 1, "--secret", "--stdin");
-            assertRejected(proxy, "set c 1 --app words --force --unjudged accept", 1, "--unjudged", "--trial");
+            assertRejected(proxy, "set c 1 --app words --accept unchecked,unjudged", 1, "--accept=unjudged", "--trial");
             assertRejected(proxy, "set limits.c 1 --approval none", 1, "--comment");
             assertRejected(proxy, "get c --app words", 5, "--effective");
-            assertRejected(proxy, "apply other.properties --mode merge --yes", 1, "--unused=accept");
+            assertRejected(proxy, "apply other.properties --mode merge --yes", 1, "--accept=unused");
             assertRejected(proxy, apply + "words.properties --source git", 1, "--drift=keep", "--drift=overwrite");
             assertRejected(proxy, apply + "other.properties --drift overwrite --max-removals 1", 1, "--max-removals",
                     "--max-removals=2");
-            assertRejected(proxy, apply + "protected.properties --mode merge", 1, "--unknown=accept");
+            assertRejected(proxy, apply + "protected.properties --mode merge", 1, "--accept=unknown");
             assertRejected(proxy, apply + "invalid.properties --mode merge", 1, "--skip=refused");
             assertRejected(proxy, apply + "words.json", 1, "--format=flagd");
         }

@@ -177,6 +177,20 @@ class CommandSafetyIT {
     }
 
     @Test
+    void importNeitherChangesNorRemovesAStoredValue() {
+        // given an imported file
+        String command = " | raft-config import - --app added --accept unchecked --yes";
+        shell.run("printf 'a=1\\nh[0]=1\\nh[1]=1'" + command).success();
+
+        // when it is imported again with another value, a shorter list and a new property
+        String printed = shell.run("printf 'a=2\\nb=2\\nh[0]=1'" + command).success();
+
+        // then only the new property is stored, and the other value must stay in the file
+        assertThat(printed).containsSubsequence("+ b: \"2\"", "Keep these in the file:", "!   a\n");
+        assertThat(shell.run("raft-config export --app added").success()).contains("a=1\n", "b=2\n", "h[1]=1\n");
+    }
+
+    @Test
     void applySaysThatItKeepsAStoredSecret() {
         String apply = " | raft-config apply - --app kept --force --unused accept --yes";
         assertThat(shell.run("echo db.password=old" + apply).success()).doesNotContain("keep their stored value");

@@ -51,7 +51,7 @@ class StoreRunIT {
                     .map(it -> shell.runChecked(exports + "echo y | " + it).success()).toList();
 
             // then it uses them
-            assertThat(printed.get(0)).contains("+ shop.banner: \"Welcome\"", "Left out:");
+            assertThat(printed.get(0)).contains("+ shop.banner: \"Welcome\"", "Keep these in the file:");
             soon().until(() -> Api.injectedBanner(service), "Hello"::equals);
         }
 

@@ -1,0 +1,71 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.function.UnaryOperator;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.Body;
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Request;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(header = { "raft-config import application.properties --app orders",
+        "raft-config import application.yaml --app orders --dry-run" }, description = "Add the values of a file that the store lacks. Shows them, and asks. Needs --app.", footer = """
+
+                It never changes or removes a stored value; apply does. Run it while the application runs, so that
+                the values that its deployment overrides are left out. It ends with all that must stay in the file.""")
+final class ImportCommand implements Runnable {
+    @Mixin
+    FileOptions file = new FileOptions();
+
+    @Option(names = { "-y", "--yes" }, description = "Don't ask.")
+    boolean isConfirmed;
+
+    @Option(names = "--source", paramLabel = "NAME", description = "The name by which the store recognizes earlier changes from the same source.")
+    @Nullable
+    String source;
+
+    @Mixin
+    ChangeOptions change = new ChangeOptions();
+
+    private final CommandContext context;
+
+    ImportCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public void run() {
+        if (context.application == null) {
+            throw CommandFailure.usage("Name the application that reads this file, as in --app orders.");
+        }
+        Body content = file.content(context);
+        GitFile origin = file.origin(source != null);
+        new ConfirmedWrite(context, context.store(), null,
+                asDryRun -> request(content, origin, sourceThatOnlyAdds(content, origin), asDryRun),
+                UnaryOperator.identity(), context.writeReport(context.store()).endingWithRestOfFile())
+                .run(change.write.isDryRun, isConfirmed);
+    }
+
+    /**
+     * The store keeps all values except those of the same source. That source is usually the one of {@code apply}, so that the
+     * file can be applied later. If the file was edited after an earlier import, a new source protects those values too. This
+     * check can't be outdated, because the write is bound to a revision that was read before it.
+     */
+    private String sourceThatOnlyAdds(Body content, GitFile origin) {
+        String usual = source == null ? origin.path() : source;
+        Json preview = context.store().send(request(content, origin, usual, true).header("If-Match", "*")).json();
+        boolean onlyAdds = preview.list("changes").stream().allMatch(it -> it.text("type").equals("NEW"));
+        return onlyAdds ? usual : usual + "#" + preview.text("revision");
+    }
+
+    private Request request(Body content, GitFile origin, String name, boolean asDryRun) {
+        Request request = file.request(context, content, origin).with("mode", "merge").with("source", name)
+                .with("drift", "keep")
+                .with("skip", "refused").with("secrets", "missing");
+        return change.addTo(request, asDryRun, context.terminal());
+    }
+}

@@ -1,0 +1,74 @@
+package io.quarkiverse.raftconfig.cli;
+
+import static io.quarkiverse.raftconfig.cli.FakeStore.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** {@code import} only adds, and ends with all that must stay in the file. */
+class ImportTest {
+    private static final String ADDED = "'changes':[{'name':'%orders.a','type':'NEW','value':'1'}]";
+    private static final String REST = """
+            'skipped':[{'name':'%orders.port','reason':'is fixed'}],'missingSecrets':['%orders.key'],
+            'drift':[{'name':'%orders.login','kind':'OVERRIDDEN','source':'EnvConfigSource','application':'orders'}]""";
+
+    @AutoClose
+    private final FakeStore store = new FakeStore();
+    private final User user = new User(store.url());
+
+    @BeforeEach
+    void aStoreAndAFile() {
+        store.at("/properties", json("{'revision':6}"));
+        store.at("/status", json("{}"));
+        user.input = "a=1";
+    }
+
+    @Test
+    void endsWithOneListOfAllThatTheStoreHasNotTaken() {
+        // given a file of which the store leaves out properties for three reasons
+        String preview = "{'dryRun':true,'revision':6," + ADDED + "," + REST + "}";
+        store.answer(json(preview), json(preview), json(preview), json("{'revision':7," + ADDED + "," + REST + "}"));
+
+        // when the user confirms the import
+        user.typed.add("y");
+        User.Run run = user.run("import", "-", "--app", "orders");
+
+        // then she sees them once, at the end
+        assertThat(run.err()).isEqualTo("Dry run: + a: \"1\"\n\n");
+        assertThat(run.success()).matches("""
+                Revision 7: 1 change.
+
+                Keep these in the file:
+                ! port is fixed
+                ! login is overridden by .* in the deployment of orders
+                ! key is a secret that the store lacks
+                ! Any values for other profiles, such as %dev. and %test., are not imported
+                """);
+        assertThat(store.writes()).singleElement().extracting(FakeStore.Received::target).asString()
+                .contains("mode=merge", "source=standard-input&", "drift=keep", "skip=refused", "secrets=missing",
+                        "unchecked=reject")
+                .doesNotContain("unused");
+    }
+
+    @Test
+    void protectsTheValuesOfAnEarlierImportOfTheSameFile() {
+        store.answer(json("{'dryRun':true,'revision':6,'changes':[{'name':'%orders.b','type':'UPDATE'}]}"),
+                json("{'revision':7," + ADDED + "}"));
+
+        user.run("import", "-", "--app", "orders", "--yes").success();
+
+        assertThat(store.writes()).singleElement()
+                .matches(it -> it.target().contains("source=standard-input%236&") && it.header("If-Match").equals("\"6\""));
+    }
+
+    @Test
+    void applyListsKeptDriftAsLeftOut() {
+        String drift = "'drift':[{'name':'%orders.a','kind':'WRITTEN'},{'name':'%orders.b','kind':'WRITTEN'}]";
+        store.answer(json("{'dryRun':true," + ADDED + "," + drift + "}"));
+
+        assertThat(user.run("apply", "-", "--app", "orders", "--drift", "keep", "--dry-run").success())
+                .endsWith("Left out:\n! b was changed by others\n");
+    }
+}
