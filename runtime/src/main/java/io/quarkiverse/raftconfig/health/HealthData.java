@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
@@ -22,15 +23,23 @@ final class HealthData {
      * @param reason why the check is down; null if it is up
      */
     static HealthCheckResponse response(String checks, HealthDataSource health, NodeStatus status, @Nullable String reason) {
+        Leadership leadership = status.leadership();
+        NodeId leader = leadership.leader();
         HealthCheckResponseBuilder response = HealthCheckResponse.named("raft-config")
                 .status(reason == null)
                 .withData("checks", checks)
                 .withData("nodeId", status.identity().nodeId().value())
-                .withData("role", status.role().name());
-        if (status instanceof MemberStatus member) {
-            addData(response, member);
-        } else if (status instanceof FollowerStatus follower) {
-            addData(response, follower);
+                .withData("role", status.role().name())
+                .withData("leader", leader == null ? "" : leader.value())
+                .withData("term", leadership.term())
+                // A follower gets only what is committed, and has no entries that wait to be applied.
+                .withData("commitIndex", status instanceof MemberStatus member ? member.commitIndex() : status.lastApplied())
+                .withData("lastApplied", status.lastApplied())
+                .withData("revision", status.revision())
+                .withData("voters", leadership.voters())
+                .withData("reachableVoters", leadership.reachableVoters());
+        if (status instanceof FollowerStatus follower && follower.hasState()) {
+            response.withData("ageMillis", follower.ageMillis());
         }
         if (!health.startupValues().equals("all")) {
             response.withData("startupValues", health.startupValues());
@@ -39,30 +48,5 @@ final class HealthData {
             response.withData("missingKeys", String.join(", ", health.missingKeys()));
         }
         return (reason == null ? response : response.withData("reason", reason)).build();
-    }
-
-    private static void addData(HealthCheckResponseBuilder response, MemberStatus member) {
-        NodeId leader = member.leader();
-        response.withData("leader", leader == null ? "" : leader.value())
-                .withData("term", member.term())
-                .withData("commitIndex", member.commitIndex())
-                .withData("lastApplied", member.lastApplied())
-                .withData("revision", member.revision())
-                .withData("voters", member.voters())
-                .withData("reachableVoters", member.reachableVoters());
-    }
-
-    /** Clients can rely on the fields of a member, so those that a follower does not know are empty or 0. */
-    private static void addData(HealthCheckResponseBuilder response, FollowerStatus follower) {
-        response.withData("leader", "")
-                .withData("term", 0)
-                .withData("commitIndex", follower.lastApplied())
-                .withData("lastApplied", follower.lastApplied())
-                .withData("revision", follower.revision())
-                .withData("voters", 0)
-                .withData("reachableVoters", 0);
-        if (follower.hasState()) {
-            response.withData("ageMillis", follower.ageMillis());
-        }
     }
 }

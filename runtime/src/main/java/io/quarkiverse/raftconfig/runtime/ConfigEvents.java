@@ -81,7 +81,7 @@ public class ConfigEvents {
             if (node.status() instanceof MemberStatus member) {
                 listener.leaderChanged(member.leader(), member.term());
             } else {
-                // A follower never learns of a leader, but its observers get a first event too.
+                // A follower has no events about leaders, but its observers get a first one too.
                 listener.leaderChanged(null, 0);
             }
         });

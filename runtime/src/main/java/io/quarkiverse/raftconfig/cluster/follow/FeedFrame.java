@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.Leadership;
 
 /**
  * A message between a follower and its source. Members use some of these frames too, to query each other's applications and
@@ -161,7 +162,7 @@ public sealed interface FeedFrame {
 
     /**
      * The first frame of a source that accepts the follower. Repeated about once a second, and when the source has changed to
-     * another cluster.
+     * another cluster, or knows of another leadership.
      *
      * @param revision of the source's state
      * @param hash of the properties at that revision
@@ -170,12 +171,20 @@ public sealed interface FeedFrame {
      * @param path the source, its source, and so on, without the member at the end: empty for a member
      * @param formerClusters those that the cluster has replaced, by a recovery or a restore, as far as the source knows
      * @param updatesCensus whether the source applies each {@link Report} to the last {@link Census}. Earlier versions don't
+     * @param leadership null if it is the same as before on this link, where it begins as {@link Leadership#UNKNOWN}. So an
+     *        idle link does not carry it. Earlier versions never send it
      */
     record Alive(ClusterId cluster, long revision, long hash, long lastApplied, long ageMillis,
-            List<Long> path, List<ClusterId> formerClusters, boolean updatesCensus) implements FeedFrame {
+            List<Long> path, List<ClusterId> formerClusters, boolean updatesCensus,
+            @Nullable Leadership leadership) implements FeedFrame {
         public Alive {
             path = List.copyOf(path);
             formerClusters = List.copyOf(formerClusters);
+        }
+
+        public Alive(ClusterId cluster, long revision, long hash, long lastApplied, long ageMillis, List<Long> path,
+                List<ClusterId> formerClusters, boolean updatesCensus) {
+            this(cluster, revision, hash, lastApplied, ageMillis, path, formerClusters, updatesCensus, null);
         }
     }
 

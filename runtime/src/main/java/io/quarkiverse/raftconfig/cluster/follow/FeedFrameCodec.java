@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Use;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Vote;
 import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
 import io.quarkiverse.raftconfig.raft.codec.FieldCodec;
@@ -189,6 +190,8 @@ public final class FeedFrameCodec {
         } else if (frame instanceof FeedFrame.Builds announced && !announced.buildConstraints().isEmpty()) {
             return EXTENDED_AGAIN;
         } else if (frame instanceof FeedFrame.Ask ask && hasSecretValues(ask.request())) {
+            return EXTENDED_AGAIN;
+        } else if (frame instanceof FeedFrame.Alive alive && alive.leadership() != null) {
             return EXTENDED_AGAIN;
         }
         return isExtended(frame) ? EXTENDED : 1;
@@ -362,14 +365,21 @@ public final class FeedFrameCodec {
         out.field(alive.cluster(), FieldCodec::writeClusterId).i64(alive.revision()).i64(alive.hash()).i64(alive.lastApplied())
                 .i64(alive.ageMillis()).all(alive.path(), ByteWriter::i64)
                 .all(alive.formerClusters(), FieldCodec::writeClusterId);
-        if (alive.updatesCensus()) {
-            out.flag(true);
+        Leadership leadership = alive.leadership();
+        if (version(alive) >= EXTENDED) {
+            out.flag(alive.updatesCensus());
+        }
+        if (leadership != null) {
+            out.optional(leadership.leader(), FieldCodec::writeNodeId).i64(leadership.term()).i32(leadership.voters())
+                    .i32(leadership.reachableVoters());
         }
     }
 
     private static FeedFrame.Alive alive(ByteReader in, int version) {
         return new FeedFrame.Alive(FieldCodec.readClusterId(in), in.natural(), in.i64(), in.natural(), in.natural(),
-                in.all(8, ByteReader::i64), in.all(16, FieldCodec::readClusterId), version >= EXTENDED && in.flag());
+                in.all(8, ByteReader::i64), in.all(16, FieldCodec::readClusterId), version >= EXTENDED && in.flag(),
+                version < EXTENDED_AGAIN ? null
+                        : new Leadership(in.optional(FieldCodec::readNodeId), in.natural(), in.count(0), in.count(0)));
     }
 
     private static void write(ByteWriter out, FeedFrame.Builds announced) {

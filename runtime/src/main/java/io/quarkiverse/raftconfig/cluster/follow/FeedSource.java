@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.DeltaDecoder;
 import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.Leadership;
 
 /** A follower's view of the node from which it gets its state, or of a node that it has asked to become its source. */
 final class FeedSource {
@@ -23,6 +24,7 @@ final class FeedSource {
     long receivedAtMillis;
     List<Long> path = List.of();
     boolean updatesCensus;
+    Leadership leadership = Leadership.UNKNOWN;
 
     FeedSource(long link, long dialledAtMillis) {
         this.link = link;
@@ -46,6 +48,9 @@ final class FeedSource {
         revision = alive.revision();
         path = alive.path();
         updatesCensus = alive.updatesCensus();
+        if (alive.leadership() != null) {
+            leadership = alive.leadership();
+        }
         return isOther;
     }
 }

@@ -13,6 +13,7 @@ import io.quarkiverse.raftconfig.properties.state.History;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.Leadership;
 
 /**
  * Produces the frames for one connected follower. Only requests and responses are queued: deltas are computed from the current
@@ -45,6 +46,8 @@ final class FollowerFeed {
     private @Nullable ResumePoint resumePoint;
     private long confirmedAtMillis;
     private long aliveAtMillis;
+    /** What the follower has been sent. */
+    private Leadership leadership = Leadership.UNKNOWN;
 
     long receivedAtMillis;
     private @Nullable Long referredAtMillis;
@@ -84,7 +87,7 @@ final class FollowerFeed {
 
     /** Signs of life run down the tree in one wave, so that the age does not grow at each node by up to a second. */
     private boolean isAliveDue(long now, FeedStatus status) {
-        return !status.cluster().equals(cluster)
+        return !status.cluster().equals(cluster) || !status.leadership().equals(leadership)
                 || status.confirmedAtMillis() - confirmedAtMillis >= FeedTiming.ALIVE_MILLIS * 3 / 4
                 || now - aliveAtMillis >= FeedTiming.ALIVE_MILLIS * 3 / 2;
     }
@@ -96,8 +99,10 @@ final class FollowerFeed {
         }
         confirmedAtMillis = status.confirmedAtMillis();
         aliveAtMillis = now;
+        Leadership changed = status.leadership().equals(leadership) ? null : status.leadership();
+        leadership = status.leadership();
         return new FeedFrame.Alive(status.cluster(), state.revision(), state.propertiesHash(), state.lastApplied(),
-                Math.max(0, now - confirmedAtMillis), status.path(), status.formerClusters(), true);
+                Math.max(0, now - confirmedAtMillis), status.path(), status.formerClusters(), true, changed);
     }
 
     private boolean begin(DeltaEncoder current, PublishedState state) {

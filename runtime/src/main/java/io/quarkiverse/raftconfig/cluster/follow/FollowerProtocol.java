@@ -397,7 +397,7 @@ public final class FollowerProtocol {
     private void show(FeedSource upstream, PublishedState state, long confirmedAtMillis) {
         feedProtocol
                 .publish(new FeedStatus(Objects.requireNonNull(upstream.cluster), state, confirmedAtMillis, path(upstream.path),
-                        List.copyOf(formerClusters)));
+                        List.copyOf(formerClusters), upstream.leadership));
     }
 
     private List<Long> path(List<Long> above) {

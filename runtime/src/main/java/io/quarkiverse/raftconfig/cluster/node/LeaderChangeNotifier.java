@@ -15,13 +15,15 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
 /** Logs changes of the leader, and notifies the rest of the node and its listeners. Lives on the loop. */
 final class LeaderChangeNotifier extends NodeComponent {
     private final ListenerNotifier notifier;
+    private final Runnable writeStatus;
     private final Runnable onChange;
     private @Nullable NodeId lastLeader;
     private long lastLeaderTerm;
 
-    LeaderChangeNotifier(SharedNodeServices services, ListenerNotifier notifier, Runnable onChange) {
+    LeaderChangeNotifier(SharedNodeServices services, ListenerNotifier notifier, Runnable writeStatus, Runnable onChange) {
         super(services);
         this.notifier = notifier;
+        this.writeStatus = writeStatus;
         this.onChange = onChange;
     }
 
@@ -36,6 +38,8 @@ final class LeaderChangeNotifier extends NodeComponent {
         log(node);
         lastLeader = node;
         lastLeaderTerm = core.term();
+        // Listeners run on another thread, and may read the status before this step has ended.
+        writeStatus.run();
         notifier.leaderChanged(node, core.term());
         onChange.run();
     }

@@ -115,7 +115,8 @@ final class NodeLifecycle {
         this.inbox = new LoopInbox(loop, requests::flush);
         this.stallDetector = new DiskStallDetector(services, this::diskChanged);
         // In a later turn, after the first entry of a new leader is sent: it may have to append many waiting writes.
-        this.leaderChanges = new LeaderChangeNotifier(services, notifier, () -> loop.execute(requests::leaderChanged));
+        this.leaderChanges = new LeaderChangeNotifier(services, notifier, this::writeStatus,
+                () -> loop.execute(requests::leaderChanged));
         this.readBarrier = new ReadBarrier(services, requests, stallDetector, this::stepped);
         this.progress = new StartProgress(host.core().lastLog(), affiliation, readBarrier);
         host.begin(applier, snapshots, this::coreStepped);

@@ -3,17 +3,19 @@ package io.quarkiverse.raftconfig.cluster.ports;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.Role;
 
 /**
- * A follower at one moment. It has no log, and knows neither the leader nor the members.
+ * A follower at one moment. It has no log, and does not know the members.
  *
  * @param caughtUp whether a member has recently confirmed that the state is the current one
  * @param ageMillis the time since that confirmation; without a state, the time since the start
  * @param isRejected whether its address or credentials have turned out to be wrong, or its token was withdrawn
  */
-public record FollowerStatus(NodeIdentity identity, long lastApplied, long revision, boolean hasState, boolean caughtUp,
-        long ageMillis, boolean isRejected, boolean stopping, @Nullable String waitingFor) implements NodeStatus {
+public record FollowerStatus(NodeIdentity identity, Leadership leadership, long lastApplied, long revision, boolean hasState,
+        boolean caughtUp, long ageMillis, boolean isRejected, boolean stopping,
+        @Nullable String waitingFor) implements NodeStatus {
 
     @Override
     public Role role() {

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.raft.CatchUpProgress;
+import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Quorum;
@@ -61,6 +62,11 @@ public record MemberStatus(NodeIdentity identity, Role role, long term, @Nullabl
     @Override
     public int featureLevel() {
         return committedMembership.featureLevel();
+    }
+
+    @Override
+    public Leadership leadership() {
+        return new Leadership(leader, term, voters(), reachableVoters());
     }
 
     /** Counts the voters, of both halves while the membership is joint. */

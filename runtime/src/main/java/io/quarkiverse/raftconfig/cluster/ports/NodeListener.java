@@ -18,7 +18,11 @@ public interface NodeListener {
     default void stateChanged(PublishedState before, PublishedState after) {
     }
 
-    /** @param leader null if none is known */
+    /**
+     * Only on a member. Its status shows the change already.
+     *
+     * @param leader null if none is known
+     */
     default void leaderChanged(@Nullable NodeId leader, long term) {
     }
 }

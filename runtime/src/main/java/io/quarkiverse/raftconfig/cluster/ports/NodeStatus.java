@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.cluster.ports;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.Role;
 
 /** A member or a follower at one moment, for health checks, metrics and {@code GET /status}. Immutable. */
@@ -10,6 +11,9 @@ public sealed interface NodeStatus permits MemberStatus, FollowerStatus {
 
     /** {@link Role#OBSERVER} on a follower. {@link Role#FOLLOWER} is a member that does not lead. */
     Role role();
+
+    /** On a follower, that of its source: {@link Leadership#UNKNOWN} without one, or while it has not {@link #caughtUp}. */
+    Leadership leadership();
 
     /** The last log entry that the state includes. */
     long lastApplied();

@@ -39,6 +39,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.StaleReader;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.Leadership;
+import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
@@ -96,6 +98,14 @@ class FeedFrameCodecTest {
                 + CLUSTER_HEX);
         golden.put(new FeedFrame.Alive(CLUSTER, 7, -2, 9, 250, List.of(), List.of(), true), "00 02 05 00000039 " + PLACE_HEX
                 + " fffffffffffffffe 0000000000000009 00000000000000fa 00000000 00000000 01");
+        golden.put(
+                new FeedFrame.Alive(CLUSTER, 7, -2, 9, 250, List.of(), List.of(), true,
+                        new Leadership(new NodeId("b"), 4, 3, 2)),
+                "00 03 05 0000004c " + PLACE_HEX + " fffffffffffffffe 0000000000000009 00000000000000fa 00000000 00000000 01"
+                        + " 01 01 62 0000000000000004 00000003 00000002");
+        golden.put(new FeedFrame.Alive(CLUSTER, 7, -2, 9, 250, List.of(), List.of(), true, Leadership.UNKNOWN),
+                "00 03 05 0000004a " + PLACE_HEX + " fffffffffffffffe 0000000000000009 00000000000000fa 00000000 00000000 01"
+                        + " 00 0000000000000000 00000000 00000000");
         golden.put(new FeedFrame.Refer(List.of("a:1")), "00 01 06 0000000b 00000001 00000003 613a31");
         golden.put(new FeedFrame.Part(true, BYTES), "00 01 07 00000007 01 00000002 0a0b");
         golden.put(new FeedFrame.Answer(8, new FeedResponse.Written(CLUSTER_REVISION, BYTES, CombinedCheckResults.NOT_ASKED)),

@@ -26,6 +26,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.Leadership;
+import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** Whom a node serves, and whom it refers to others. */
 class FeedProtocolTest {
@@ -45,6 +47,31 @@ class FeedProtocolTest {
         follow(3, null);
         assertThat(frames(3)).containsExactly(new FeedFrame.Refer(List.of("one:1")));
         assertThat(feedProtocol.census().total().followers()).isEqualTo(2);
+    }
+
+    @Test
+    void theLeadershipIsSentAtFirstAndAtOnceWhenItChanges() {
+        // given a node that knows a leader, then a new follower gets it
+        Leadership first = new Leadership(new NodeId("a"), 1, 3, 3);
+        publish(first);
+        follow(1, null);
+        assertThat(leadershipInOnlyFrame(1)).isEqualTo(first);
+
+        // when it stays, then the next sign of life does not repeat it
+        now += FeedTiming.ALIVE_MILLIS;
+        publish(first);
+        assertThat(leadershipInOnlyFrame(1)).isNull();
+
+        // when it changes, then the follower does not wait for the next one
+        Leadership second = new Leadership(new NodeId("b"), 2, 3, 2);
+        publish(second);
+        assertThat(leadershipInOnlyFrame(1)).isEqualTo(second);
+    }
+
+    private @Nullable Leadership leadershipInOnlyFrame(long link) {
+        List<FeedFrame> frames = frames(link);
+        assertThat(frames).hasSize(1);
+        return ((FeedFrame.Alive) frames.get(0)).leadership();
     }
 
     @Test
@@ -245,7 +272,11 @@ class FeedProtocolTest {
     }
 
     private void publish() {
-        feedProtocol.publish(new FeedStatus(CLUSTER, new ConfigState().published(), now, List.of(), List.of()));
+        publish(Leadership.UNKNOWN);
+    }
+
+    private void publish(Leadership leadership) {
+        feedProtocol.publish(new FeedStatus(CLUSTER, new ConfigState().published(), now, List.of(), List.of(), leadership));
     }
 
     private void follow(long link, @Nullable String address) {

@@ -19,6 +19,8 @@ import io.quarkiverse.raftconfig.properties.state.DeltaEncoder;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.Leadership;
+import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** Which sources a follower accepts, and when it leaves them. */
 class FollowerProtocolTest {
@@ -78,6 +80,25 @@ class FollowerProtocolTest {
             assertThat(meet(alive(OURS, 60_000)).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.AGED);
             assertThat(now - before).isLessThan(2_100);
         }
+    }
+
+    @Test
+    void keepsTheLeadershipOfItsSourceUntilThatIsLost() {
+        // given a follower whose source has named a leader once
+        follow(OURS);
+        Leadership leadership = new Leadership(new NodeId("a"), 2, 3, 3);
+        step(received(1, new FeedFrame.Alive(OURS, 1, hash(), 1, 0, List.of(), List.of(), true, leadership)));
+        step(received(1, alive(OURS, 0)));
+        assertThat(feedStatus().leadership()).isEqualTo(leadership);
+
+        // when it loses the source, then it knows none
+        step(new FollowInput.Closed(1));
+        assertThat(feedStatus().leadership()).isEqualTo(Leadership.UNKNOWN);
+
+        // and a source of an earlier version does not bring the old one back
+        meet(alive(OURS, 0));
+        assertThat(followerProtocol.hasSource()).isTrue();
+        assertThat(feedStatus().leadership()).isEqualTo(Leadership.UNKNOWN);
     }
 
     @Test

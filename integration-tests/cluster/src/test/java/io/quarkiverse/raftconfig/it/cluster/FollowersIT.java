@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 /** Applications that follow three members: real processes without a data directory, as a Deployment runs them. */
 @Tag("processes")
 class FollowersIT {
@@ -74,18 +76,43 @@ class FollowersIT {
         assertThat(Api.unchecked(leader, "shop.banner", "for all")).containsExactly("shop");
         orders.resume();
 
-        // when the leader is killed, then the others continue, and all followers get the next change
+        // when the leader is killed, then the health of each follower names the next one
+        List<Replica> all = List.of(serving, second, orders);
+        awaitNamedLeader(all, leader.id());
+        long killedAtNanos = System.nanoTime();
         leader.kill();
         Replica next = cluster.awaitLeader(Cluster.START_TIMEOUT);
+        awaitNamedLeader(all, next.id());
+        // LeaderOfFollowersTest asserts the time, on a virtual clock.
+        System.out.printf("all followers name the next leader %s after the kill%n",
+                Percentiles.millis(Duration.ofNanos(System.nanoTime() - killedAtNanos)));
+        assertThat(health(second).path("term").asLong()).isEqualTo(health(next).path("term").asLong());
+        assertThat(health(second).path("voters").asInt()).isEqualTo(MEMBERS);
+
+        // and they get the next change
         long revision = Api.write(next, "shop.banner", "after the kill");
-        for (Replica follower : List.of(serving, second, orders)) {
+        for (Replica follower : all) {
             Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> Api.revision(follower) == revision);
         }
         assertThat(Api.injectedBanner(second)).isEqualTo("after the kill");
+
+        // when there is no majority, then they name no leader
+        next.kill();
+        awaitNamedLeader(all, "");
 
         // when all members are gone, then the followers keep the last values
         cluster.replicas().forEach(Replica::kill);
         assertThat(Api.injectedBanner(second)).isEqualTo("after the kill");
         assertThat(Api.injectedBanner(orders)).isEqualTo("for orders");
+    }
+
+    private static void awaitNamedLeader(List<Replica> followers, String id) {
+        Awaitility.await().atMost(Duration.ofSeconds(60)).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50))
+                .untilAsserted(() -> assertThat(followers).extracting(it -> health(it).path("leader").asText("missing"))
+                        .containsOnly(id));
+    }
+
+    private static JsonNode health(Replica node) {
+        return node.get("/q/health/group/raft-config").json().path("checks").path(0).path("data");
     }
 }

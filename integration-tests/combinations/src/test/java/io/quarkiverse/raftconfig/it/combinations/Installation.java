@@ -159,6 +159,13 @@ final class Installation {
         return follow(deployment("orders", Integer.class, List.of()).mounting(file));
     }
 
+    /** The second application, as a follower of {@code member}, which must not be the first leader. */
+    WiredNode startOrdersAt(WiredNode member) {
+        VirtualFeed port = new VirtualFeed(time());
+        get(member.serve(port, List.of()));
+        return follow(deployment("orders", Integer.class, List.of()), port, null);
+    }
+
     /** A third application, with the shared token. */
     WiredNode startBilling() {
         return follow(deployment("billing", Integer.class, List.of()));

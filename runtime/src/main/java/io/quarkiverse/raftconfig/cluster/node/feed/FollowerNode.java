@@ -57,6 +57,7 @@ import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.StorageId;
 import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
@@ -488,8 +489,9 @@ public final class FollowerNode implements Node {
         PublishedState state = state();
         ClusterId cluster = now == null ? null : now.cluster();
         NodeIdentity identity = new NodeIdentity(unaffiliated.nodeId(), unaffiliated.storageId(), cluster);
-        return new FollowerStatus(identity, state.lastApplied(), state.revision(), now != null, now != null && isCurrent(now),
-                ageMillis(), isRejected(), stopping,
+        FeedStatus confirmed = now != null && isCurrent(now) ? now : null;
+        return new FollowerStatus(identity, confirmed == null ? Leadership.UNKNOWN : confirmed.leadership(),
+                state.lastApplied(), state.revision(), now != null, confirmed != null, ageMillis(), isRejected(), stopping,
                 now != null ? null : "a node that it can follow" + sources.problem());
     }
 

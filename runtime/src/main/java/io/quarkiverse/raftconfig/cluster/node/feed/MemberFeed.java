@@ -30,6 +30,7 @@ import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 
@@ -83,13 +84,12 @@ public final class MemberFeed {
         node.addListener(new NodeListener() {
             @Override
             public void stateChanged(PublishedState before, PublishedState after) {
-                // One round over all followers covers all changes so far.
-                if (!closed && !isPublishQueued.getAndSet(true)) {
-                    loop.execute(() -> {
-                        isPublishQueued.set(false);
-                        publish();
-                    });
-                }
+                publishSoon();
+            }
+
+            @Override
+            public void leaderChanged(@Nullable NodeId leader, long term) {
+                publishSoon();
             }
         });
         // Followers that wait for this member accept it only with a confirmed state.
@@ -106,6 +106,16 @@ public final class MemberFeed {
         return server;
     }
 
+    /** From any thread. One round over all followers covers all changes so far. */
+    private void publishSoon() {
+        if (!closed && !isPublishQueued.getAndSet(true)) {
+            loop.execute(() -> {
+                isPublishQueued.set(false);
+                publish();
+            });
+        }
+    }
+
     private void publish() {
         long now = loop.nowMillis();
         MemberStatus status = node.status();
@@ -115,7 +125,8 @@ public final class MemberFeed {
         }
         if (cluster != null && status.hasState()) {
             PublishedState state = node.state();
-            feedProtocol.publish(new FeedStatus(cluster, state, confirmedAtMillis, List.of(), formerClusters(state, cluster)));
+            feedProtocol.publish(new FeedStatus(cluster, state, confirmedAtMillis, List.of(), formerClusters(state, cluster),
+                    status.leadership()));
         }
         boolean hasOthers = status.role() == Role.LEADER && status.reachableVoters() > 1;
         int limitNow = hasOthers ? Math.min(OF_LEADER_MAX, followersMax) : followersMax;
