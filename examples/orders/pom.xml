@@ -37,6 +37,11 @@
             <artifactId>quarkus-raft-config-core</artifactId>
             <version>${raft-config.version}</version>
         </dependency>
+        <!-- With it, /q/health shows the leader of the store and the commit index. -->
+        <dependency>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-smallrye-health</artifactId>
+        </dependency>
         <!-- Only for the feature flag in CheckoutResource. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
@@ -93,10 +98,6 @@
                     <groupId>io.quarkiverse.raftconfig</groupId>
                     <artifactId>quarkus-raft-config</artifactId>
                     <version>${raft-config.version}</version>
-                </dependency>
-                <dependency>
-                    <groupId>io.quarkus</groupId>
-                    <artifactId>quarkus-smallrye-health</artifactId>
                 </dependency>
                 <dependency>
                     <groupId>io.quarkus</groupId>
