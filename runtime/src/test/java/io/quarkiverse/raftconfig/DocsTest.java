@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,25 @@ class DocsTest {
         String unitTest = Files.readString(tests.resolve("DiscountTest.java"));
 
         assertThat(shown).contains(unitTest.substring(unitTest.indexOf("@QuarkusTest")));
+    }
+
+    /** The other guides need more than the sample has, such as a database or a second service. */
+    @Test
+    void theSampleHasThePropertiesThatTheEverydayGuidesSet() throws IOException {
+        String sample;
+        try (Stream<Path> files = Files.list(ROOT.resolve("examples/orders/src/main/java/com/acme/orders"))) {
+            sample = files.map(DocsTest::text).collect(Collectors.joining());
+        }
+        Pattern set = Pattern.compile("raft-config set (?:flags\\.)?([a-z][\\w.-]+) .*--app orders");
+        // These show a typo, secrets that the sample does not read, and a name that an environment variable sets.
+        List<String> missingOnPurpose = List.of("shop.baner", "max-itmes", "bank.key", "mail.password", "region");
+
+        for (String page : List.of("how-to/change-values", "how-to/safe-changes", "how-to/flags", "how-to/teams",
+                "how-to/webhooks", "how-to/other-applications", "concepts/live-or-restart", "concepts/which-value-wins")) {
+            assertThat(set.matcher(Files.readString(ROOT.resolve("docs/" + page + ".md"))).results().map(it -> it.group(1)))
+                    .as(page).filteredOn(name -> !missingOnPurpose.contains(name)).isNotEmpty()
+                    .allMatch(name -> sample.contains('"' + name + '"'));
+        }
     }
 
     private static Path sources(String module) {

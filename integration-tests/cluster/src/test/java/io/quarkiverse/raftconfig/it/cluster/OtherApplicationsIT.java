@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +23,7 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -40,8 +43,15 @@ class OtherApplicationsIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SPRING = "/raft-config/v1/spring-strict";
 
+    private static Followers followers;
+
     private final List<Replica> applications = new ArrayList<>();
     private final List<Process> scripts = new ArrayList<>();
+
+    @BeforeAll
+    static void serveFollowers(Cluster cluster) {
+        followers = new Followers(cluster, directory(), LongLimits.JVM);
+    }
 
     @BeforeEach
     void removeAll(Cluster cluster) throws IOException {
@@ -186,11 +196,43 @@ class OtherApplicationsIT {
 
     @Test
     void aScriptWaitsForAValue(Cluster cluster) throws IOException, InterruptedException {
-        write(cluster, Map.of("orders.open", "false"));
-        Process script = run("script", code(cluster, "shell"), "sh", "-c");
-        Api.write(cluster.replicas().get(0), "orders.open", "true");
-        assertThat(script.waitFor(SOON.toSeconds(), TimeUnit.SECONDS)).isTrue();
-        assertThat(script.exitValue()).isZero();
+        write(cluster, Map.of("%orders.shop.gift-wrap", "false"));
+        Process script = run("script", code(cluster, "## Read a value in a script", "shell"), "sh", "-c");
+        write(cluster, Map.of("%orders.shop.gift-wrap", "true"));
+        awaitSuccess(script, "script");
+    }
+
+    @Test
+    void nodeJsGivesEachCustomerTheSameFlagAsJava(Cluster cluster) throws IOException, InterruptedException {
+        // given a flag for half of the customers, and a service in Java that starts with it
+        write(cluster, Map.of("%orders.flags.new-checkout", "50%"));
+        Replica orders = followers.make("orders");
+        applications.add(orders);
+        orders.useApp(Path.of(ThreeReplicas.required("cluster.orders")));
+        orders.set("quarkus.raft-config.application", "orders");
+        cluster.replicas().forEach(it -> Api.readLinearizable(it, "%orders.flags.new-checkout"));
+        orders.start();
+        orders.awaitReady(Cluster.START_TIMEOUT);
+        BitSet inJava = BitSet
+                .valueOf(Base64.getDecoder().decode(orders.ask(SOON, "GET", "/flags/new-checkout/users", null).body()));
+
+        // when the program of the page is asked for a thousand customers
+        String heading = "### Evaluate feature flags";
+        // Without this file, npm would install into a parent directory that has one.
+        Files.writeString(directory().resolve("package.json"), "{}");
+        awaitSuccess(run("npm", code(cluster, heading, "shell"), "sh", "-c"), "npm");
+        Files.writeString(directory().resolve("flags.mjs"), code(cluster, heading, "js"));
+        awaitSuccess(run("flags", "node flags.mjs $(seq -f user-%g 0 999)", "sh", "-c"), "flags");
+
+        // then it agrees with Java on each of them
+        assertThat(inJava.get(0, 1000).cardinality()).isBetween(400, 600);
+        assertThat(Files.readAllLines(log("flags"))).containsExactlyElementsOf(IntStream.range(0, 1000)
+                .mapToObj(i -> "user-" + i + " gets the " + (inJava.get(i) ? "new" : "old") + " checkout.").toList());
+    }
+
+    private static void awaitSuccess(Process script, String name) throws IOException, InterruptedException {
+        assertThat(script.waitFor(Cluster.START_TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(script.exitValue()).as(Files.readString(log(name))).isZero();
     }
 
     /** The page shows the class without its imports, and in fewer lines. */
@@ -207,7 +249,7 @@ class OtherApplicationsIT {
 
     /** With the settings of the page as its {@code application.properties}. */
     private Replica startSpring(Cluster cluster, Map<String, String> others) throws IOException {
-        Path directory = Files.createDirectories(ThreeReplicas.directory(OtherApplicationsIT.class).resolve("spring"));
+        Path directory = Files.createDirectories(directory().resolve("spring"));
         Files.writeString(directory.resolve("application.properties"), code(cluster, "properties"));
         Map<String, String> settings = new HashMap<>(others);
         settings.put("spring.profiles.active", "prod");
@@ -220,7 +262,7 @@ class OtherApplicationsIT {
 
     private Replica start(String name, String jar, Map<String, String> settings) {
         int port = Ports.free();
-        Replica application = new Replica(name, port, ThreeReplicas.directory(OtherApplicationsIT.class).resolve(name),
+        Replica application = new Replica(name, port, directory().resolve(name),
                 Path.of(ThreeReplicas.required(jar)), Cluster.SMALL_JVM, settings);
         application.set("server.port", String.valueOf(port));
         applications.add(application);
@@ -242,24 +284,25 @@ class OtherApplicationsIT {
         assumeThat(isInstalled(command[0])).as(command[0] + " is not installed").isTrue();
 
         // given a process that follows the first replica
-        write(cluster, Map.of("orders.fees.\"a.b\"", "\"$$ü\"\n", "orders.texts.state", "first"));
+        write(cluster, Map.of("%orders.fees.\"a.b\"", "\"$$ü\"\n", "%orders.state", "first"));
         run(language, show + code(cluster, language), command);
         Path log = log(language);
         awaitLine(log, "first");
 
         // when this replica is killed, then it gets the next change
         cluster.replicas().get(0).kill();
-        Api.write(cluster.awaitLeader(Cluster.START_TIMEOUT), "orders.texts.state", "second");
+        Api.write(cluster.awaitLeader(Cluster.START_TIMEOUT), "%orders.state", "second");
         JsonNode read = awaitLine(log, "second");
-        assertThat(read.path("orders.fees.\"a.b\"").textValue()).isEqualTo("\"$$ü\"\n");
+        assertThat(read.path("fees.\"a.b\"").textValue()).isEqualTo("\"$$ü\"\n");
     }
 
     private static JsonNode awaitLine(Path log, String state) {
         return Awaitility.await().atMost(SOON).until(() -> {
             String text = Files.readString(log);
             String lines = text.substring(0, text.lastIndexOf('\n') + 1).stripTrailing();
-            return JSON.readTree(lines.substring(lines.lastIndexOf('\n') + 1));
-        }, read -> state.equals(read.path("orders.texts.state").textValue()));
+            // The other lines report members that are down.
+            return JSON.readTree(lines.lines().filter(it -> it.startsWith("{")).reduce("", (earlier, later) -> later));
+        }, read -> state.equals(read.path("state").textValue()));
     }
 
     private static boolean isInstalled(String command) {
@@ -275,21 +318,34 @@ class OtherApplicationsIT {
     private Process run(String name, String code, String... command) throws IOException {
         List<String> line = new ArrayList<>(List.of(command));
         line.add(code);
-        Process process = Orphans.watch(
-                new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(log(name).toFile()).start());
+        ProcessBuilder builder = new ProcessBuilder(line).directory(directory().toFile()).redirectErrorStream(true)
+                .redirectOutput(log(name).toFile());
+        builder.environment().put("STORE_LOGIN", "any:login");
+        Process process = Orphans.watch(builder.start());
         scripts.add(process);
         return process;
     }
 
+    private static Path directory() {
+        return ThreeReplicas.directory(OtherApplicationsIT.class);
+    }
+
     private static Path log(String name) {
-        return ThreeReplicas.directory(OtherApplicationsIT.class).resolve(name + ".log");
+        return directory().resolve(name + ".log");
     }
 
     /** The first block of the page in this language, with the addresses of the replicas. */
     private static String code(Cluster cluster, String language) throws IOException {
+        return code(cluster, "# ", language);
+    }
+
+    private static String code(Cluster cluster, String heading, String language) throws IOException {
         String text = Files.readString(PAGE);
-        int begin = text.indexOf("```" + language + "\n") + language.length() + 4;
-        String code = text.substring(begin, text.indexOf("```", begin));
+        int begin = text.indexOf("```" + language + "\n", text.indexOf(heading)) + language.length() + 4;
+        String code = text.substring(begin, text.indexOf("```", begin))
+                .replace("['http://localhost:8090']",
+                        "['http://localhost:8091', 'http://localhost:8092', 'http://localhost:8093']")
+                .replace(":8090", ":8091");
         for (int i = 0; i < cluster.replicas().size(); i++) {
             code = code.replace("http://localhost:809" + (i + 1), cluster.replicas().get(i).uri().toString());
         }
