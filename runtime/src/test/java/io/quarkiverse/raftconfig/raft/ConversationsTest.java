@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The scenes below {@code src/test/resources/conversations} go as they are written, word for word. They are shown in
- * {@code docs/contributing/raft.md}. With {@code -Draft.conversations=write} they are rewritten: read the difference.
+ * {@code docs/concepts/raft.md}. With {@code -Draft.conversations=write} they are rewritten: read the difference.
  */
 class ConversationsTest {
     static final Path SCENES = Path.of("src/test/resources/conversations");

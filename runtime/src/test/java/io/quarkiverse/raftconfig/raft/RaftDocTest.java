@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/contributing/raft.md} lays the paper beside the code: what it names is there. */
+/** {@code docs/concepts/raft.md} lays the paper beside the code: what it names is there. */
 class RaftDocTest {
-    private static final Path PAGE = Path.of("../docs/contributing/raft.md");
+    private static final Path PAGE = Path.of("../docs/concepts/raft.md");
     private static final Pattern NAME = Pattern.compile("`((?:[A-Z]\\w+\\.)+)(\\w+)`");
     private static final Pattern EXCERPT = Pattern.compile("```text\n(.*?)```", Pattern.DOTALL);
 

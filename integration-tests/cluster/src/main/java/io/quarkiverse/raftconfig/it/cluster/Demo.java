@@ -164,6 +164,17 @@ public final class Demo {
             introduce(instance, "no disk");
         }
         print("ready after %.1f s, JVM starts included", (System.nanoTime() - start) / 1e9);
+        showHealth();
+    }
+
+    private void showHealth() {
+        for (Replica process : Stream.concat(cluster.alive().stream(), orders.stream()).toList()) {
+            JsonNode health = Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(
+                    () -> process.get("/q/health/group/raft-config").json().at("/checks/0/data"),
+                    it -> cluster.alive().stream().anyMatch(member -> member.id().equals(it.path("leader").asText())));
+            print("%-8s  /q/health: leader %s, term %s, commitIndex %s", process.id(), health.path("leader").asText(),
+                    health.path("term"), health.path("commitIndex"));
+        }
     }
 
     private void introduce(Replica process, String role) {
@@ -230,6 +241,7 @@ public final class Demo {
         print("PUT %s = 25   is acknowledged %s after the kill; %s leads now", DISCOUNT, millis(takeover.firstAck()),
                 cluster.awaitLeader(Cluster.START_TIMEOUT).id());
         showPrices(25);
+        showHealth();
         return leader;
     }
 

@@ -36,6 +36,7 @@ class DemoIT {
                 "4  A wrong address", "422", "HTTP requests", "never stored",
                 "5  A feature flag", "= 20%", "orders-2", "#", "= 50%", "orders-2", "#",
                 "6  kill -9", "leads now", "two cups cost 23.65 EUR", "orders-2  offers 25 % off",
+                "orders-2  /q/health: leader ",
                 "All replicas stopped.");
 
         // and the wrong address has reached only one instance

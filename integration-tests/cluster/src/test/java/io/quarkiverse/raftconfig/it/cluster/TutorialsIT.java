@@ -11,7 +11,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -32,8 +31,8 @@ import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Tutorial.Step;
 
 /**
- * Does what the tutorials say, in a fresh copy of the project, and compares the output with the pages. There, a line
- * {@code …} stands for any lines. The first tutorial builds what the others need.
+ * Does what the tutorials and the README say, in a fresh copy of the project, and compares the output with the pages. There, a
+ * line {@code …} stands for any lines. The first tutorial builds what the others need.
  * <p>
  * {@code target/tutorials} has each command with its output. While you edit a page, {@code -Dtutorials.clone=DIRECTORY} keeps
  * the copy and its build for the next run.
@@ -55,7 +54,9 @@ class TutorialsIT {
             "(?:\\d+ of )?\\d+ HTTP requests",
             "(?<=executor-thread-)\\d+",
             "(?<=\"leader\":\"orders-)[123]",
-            "(?<=\"commitIndex\":)\\d+"));
+            "(?<=leader )[abc]\\b|\\b[abc](?= +/q/health)",
+            "(?<=\"term\":|\"commitIndex\":) ?\\d+",
+            "(?<=term |commitIndex |kill -9 )\\d+"));
     /** These only read, so they can be repeated until a server has started or a change has arrived. */
     private static final Pattern READS = Pattern.compile("(?:(?:curl|grep|health|raft-config list)\\b.*\n)+");
 
@@ -85,7 +86,7 @@ class TutorialsIT {
     @Test
     @Order(1)
     void yourFirstLiveChange() throws IOException {
-        follow("first-change", portsOfTheSample(), Map.of());
+        follow("docs/tutorials/first-change.md", portsOfTheSample(), Map.of());
     }
 
     @Test
@@ -93,7 +94,7 @@ class TutorialsIT {
     void addItToYourService() throws IOException {
         String store = "store/run --no-build";
 
-        follow("add-to-your-service",
+        follow("docs/tutorials/add-to-your-service.md",
                 Map.of("QUARKUS_HTTP_HOST", "127.0.0.1", "QUARKUS_HTTP_PORT", ports.get("8080"),
                         "QUARKUS_HTTP_TEST_PORT", String.valueOf(Ports.free()),
                         "QUARKUS_RAFT_CONFIG_FOLLOW", "127.0.0.1:" + ports.get("7431")),
@@ -103,7 +104,7 @@ class TutorialsIT {
     @Test
     @Order(3)
     void aDayOfChanges() throws IOException {
-        follow("a-day-of-changes", portsOfTheSample(), Map.of());
+        follow("docs/tutorials/a-day-of-changes.md", portsOfTheSample(), Map.of());
     }
 
     @Test
@@ -115,27 +116,26 @@ class TutorialsIT {
         String members = Stream.of(1, 2, 3).map(it -> "orders-" + it + "=127.0.0.1:" + peers + it)
                 .collect(Collectors.joining(","));
 
-        follow("embed-the-store", Map.of("QUARKUS_RAFT_CONFIG_MEMBERS", members), Map.of(":808", ":" + http,
+        follow("docs/tutorials/embed-the-store.md", Map.of("QUARKUS_RAFT_CONFIG_MEMBERS", members), Map.of(":808", ":" + http,
                 "port=808", "port=" + http, "port=742", "port=" + peers));
     }
 
     @Test
-    void theReadmeShowsAPartOfTheFirstTutorial() throws IOException {
-        List<String> shown = Tutorial.read("README.md").excerpts().stream().filter(it -> it.startsWith("$ "))
-                .flatMap(String::lines).map(it -> it.replaceFirst("^\\$ ", "")).toList();
-
-        assertThat(Files.readAllLines(ROOT.resolve("docs/tutorials/first-change.md"))).containsSubsequence(shown);
+    @Order(5)
+    void theReadme() throws IOException {
+        follow("README.md", portsOfTheSample(), Map.of());
     }
 
     /** @param replacements give the commands of the page free ports */
-    private void follow(String name, Map<String, String> variables, Map<String, String> replacements) throws IOException {
-        Tutorial tutorial = Tutorial.read("docs/tutorials/" + name + ".md");
+    private void follow(String page, Map<String, String> variables, Map<String, String> replacements) throws IOException {
+        Tutorial tutorial = Tutorial.read(page);
         SoftAssertions softly = new SoftAssertions();
         String sample = withoutIndentation(sourcesOfTheSample());
         tutorial.excerpts().forEach(it -> softly.assertThat(sample.contains(withoutIndentation(it)))
                 .as("the sample has%n%s", it).isTrue());
         assertThat(tutorial.steps()).hasSizeGreaterThan(5);
 
+        String name = page.replaceAll(".*/|\\.md", "");
         Path files = Files.createTempDirectory(Files.createDirectories(Path.of("target/tutorials").toAbsolutePath()), name);
         try (Terminal terminal = new Terminal(clone, files, environment(variables))) {
             for (Step step : tutorial.steps()) {
