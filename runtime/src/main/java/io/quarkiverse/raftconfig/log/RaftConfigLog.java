@@ -326,9 +326,13 @@ public interface RaftConfigLog extends BasicLogger {
     void followerStateUnreadable(String nodeId, String directory, String reason);
 
     @LogMessage(level = Logger.Level.INFO)
-    @Message(id = 1208, value = "Node %s is a cluster of one and ignores quarkus.raft-config.follow. To follow in dev mode, set "
-            + "quarkus.raft-config.follow-in-dev-mode=true. To follow in a test, set quarkus.raft-config.node-id.")
-    void followsNobody(String nodeId);
+    @Message(id = 1261, value = "The application has a private store for %s. Stored properties: %d.%s")
+    void privateStore(String purpose, int properties, String advice);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 1262, value = "Editing %s has no effect on %s, because the store of dev mode has another value. Remove the "
+            + "stored value in the Dev UI, or change it there.")
+    void fileOverriddenInDevMode(String file, String names);
 
     @LogMessage(level = Logger.Level.INFO)
     @Message(id = 1202, value = "%s")
@@ -357,11 +361,6 @@ public interface RaftConfigLog extends BasicLogger {
     @Message(id = 1221, value = "Node %s has no data yet: it begins with the new directory %s. If it had data before, "
             + "stop it, and set quarkus.raft-config.data-dir to the old directory.")
     void beginsBlank(String nodeId, String directory);
-
-    @LogMessage(level = Logger.Level.INFO)
-    @Message(id = 1222, value = "Node %s is a cluster of one and ignores quarkus.raft-config.members, because dev mode "
-            + "and tests use it only if quarkus.raft-config.node-id is set.")
-    void staysAlone(String nodeId);
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1223, value = "Node %s is a CLUSTER OF ONE, but %s. If this application has other replicas, they don't "
@@ -459,10 +458,6 @@ public interface RaftConfigLog extends BasicLogger {
     @Message(id = 5204, value = "The application could not check the credentials of a request to the HTTP API, so the request failed "
             + "with status 503. Check whether the application can reach its identity provider.")
     void credentialsNotChecked(@Cause Throwable cause);
-
-    @LogMessage(level = Logger.Level.INFO)
-    @Message(id = 5205, value = "See and change the configuration at http://localhost%s/")
-    void console(String portAndPath);
 
     @LogMessage(level = Logger.Level.ERROR)
     @Message(id = 5206, value = "quarkus.raft-config.names.approval has NO EFFECT, nor has names.application-approval: one "

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -21,6 +22,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
+import io.quarkiverse.raftconfig.cluster.ask.model.ReplacedValue;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
@@ -28,6 +30,8 @@ import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.runtime.answer.CheckRequestEvaluator;
 import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
@@ -54,6 +58,7 @@ import io.quarkiverse.raftconfig.runtime.uses.HeldValues;
 import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyReaderFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
+import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
 import io.quarkus.arc.Arc;
@@ -141,6 +146,26 @@ record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents de
     UsageReporter usageReporter() {
         return new UsageReporter(sourcePhase().schema(), usageAnalyzer, outdatedValueFinder, overrideResolver,
                 sourcePhase().embedded().nameRules());
+    }
+
+    /**
+     * For dev mode, which starts the application again after each edit of a file. The edit has no effect on a name that is
+     * stored, and the developer may have stored it days ago.
+     */
+    void warnOfOverriddenFiles() {
+        HypotheticalState stored = outdatedValueFinder.after(List.of());
+        ReplacedValueFinder finder = new ReplacedValueFinder(usageReporter(), HypotheticalState.EMPTY,
+                stored,
+                ReplacedValueFinder.Shown.NONE);
+        Map<String, List<String>> namesByFile = new TreeMap<>();
+        stored.names().forEach(name -> {
+            ReplacedValue replaced = finder.replacedBy(name, false);
+            if (replaced != null && !replaced.source().equals(ReplacedValueFinder.DEFAULTS)) {
+                namesByFile.computeIfAbsent(replaced.source(), file -> new ArrayList<>()).add(name);
+            }
+        });
+        namesByFile.forEach(
+                (file, names) -> RaftConfigLog.LOG.fileOverriddenInDevMode(file, PropertyName.shortened(names, it -> it)));
     }
 
     /** Whether this instance needs a restart, and which of its beans have failed. May block. */

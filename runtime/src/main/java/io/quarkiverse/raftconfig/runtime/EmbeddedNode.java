@@ -276,10 +276,10 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
-        if (inTime) {
-            RaftConfigLog.LOG.stopped(nodeId);
-        } else {
+        if (!inTime) {
             RaftConfigLog.LOG.stopTookTooLong(nodeId, timeoutMillis);
+        } else if (!settings.hasPrivateStore()) {
+            RaftConfigLog.LOG.stopped(nodeId);
         }
     }
 }

@@ -126,9 +126,27 @@ final class NodeStart {
         prepareApplicationStart(node);
         MemberStatus status = member.status();
         warnOfSiblings(status, directory);
-        RaftConfigLog.LOG.started(name(status), directory.path().toString(), status.revision(),
-                status.membership().voters().size());
+        if (settings.hasPrivateStore()) {
+            logPrivateStore(member.state().visible(), directory);
+        } else {
+            RaftConfigLog.LOG.started(name(status), directory.path().toString(), status.revision(),
+                    status.membership().voters().size());
+        }
         return node;
+    }
+
+    /** The only line that dev mode and tests usually get from this extension. */
+    private void logPrivateStore(ClientVisibleState state, DataDirectory directory) {
+        boolean isDevMode = settings.launchMode() == LaunchMode.DEVELOPMENT;
+        String advice = isDevMode ? " Change them in the Dev UI." : "";
+        if (settings.mapping().follow().isPresent()) {
+            advice += " To use " + key("follow") + ", set " + key(isDevMode ? "follow-in-dev-mode=true" : "node-id") + ".";
+        } else if (settings.mapping().members().isPresent()) {
+            advice += " To use " + key("members") + ", set " + key("node-id") + ".";
+        }
+        RaftConfigLog.LOG.privateStore(
+                (isDevMode ? "dev mode" : "tests") + (directory.temporary() ? "" : ", in " + directory.path()),
+                state.table().properties().size(), advice);
     }
 
     private EmbeddedNode startFollower() {
@@ -190,11 +208,7 @@ final class NodeStart {
         check(store.identity());
         NodeId name = store.identity().nodeId();
         if (staysAlone(name)) {
-            RaftConfigLog.LOG.staysAlone(name.value());
             settings = settings.withoutMembers();
-        }
-        if (settings.mapping().follow().isPresent()) {
-            RaftConfigLog.LOG.followsNobody(name.value());
         }
         if (isBlank && settings.launchMode() == LaunchMode.NORMAL) {
             RaftConfigLog.LOG.beginsBlank(name.value(), directory.path().toString());
@@ -413,7 +427,8 @@ final class NodeStart {
 
     private void await(EmbeddedNode node, CompletableFuture<Void> awaited, String what, long timeoutMillis) {
         long startNanos = System.nanoTime();
-        long waitMillis = SILENT_MILLIS;
+        // A private store waits for no other node, so only a machine that is busy makes it late.
+        long waitMillis = settings.hasPrivateStore() ? REPEAT_MILLIS : SILENT_MILLIS;
         while (true) {
             long leftMillis = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
             if (leftMillis <= 0) {

@@ -89,6 +89,9 @@ public class RaftConfigRecorder {
         RaftConfigHolder.ifRunning(node -> {
             ApplicationReadyPhase running = ApplicationReadyPhase.of(Objects.requireNonNull(node.configPhase()));
             node.enter(running);
+            if (node.settings().launchMode() == LaunchMode.DEVELOPMENT && node.settings().hasPrivateStore()) {
+                running.warnOfOverriddenFiles();
+            }
             running.answerOtherNodes();
         });
     }

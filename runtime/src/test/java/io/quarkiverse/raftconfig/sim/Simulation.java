@@ -293,7 +293,7 @@ final class Simulation {
         return new NodeSettings(settings.raft(), founds ? members : Collections.emptySortedMap(), settings.snapshotEntries(),
                 settings.raft().logBytesMax() / 4, settings.inFlightMax(), settings.idempotencyKeysMax(),
                 settings.keysAgeMillis(), settings.history(), new StoreLimits(settings.propertiesMax(), 16 << 20), membership,
-                settings.snapshotChunkBytes(), NodeSettings.CHECK_MILLIS);
+                settings.snapshotChunkBytes(), NodeSettings.CHECK_MILLIS, true);
     }
 
     /** The process is killed. */

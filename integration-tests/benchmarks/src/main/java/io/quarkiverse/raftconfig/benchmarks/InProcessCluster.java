@@ -66,7 +66,7 @@ final class InProcessCluster implements AutoCloseable {
         }
         var settings = new NodeSettings(raft, members, 10_000, 16 << 20, 1024, 10_000, 600_000,
                 HistoryLimits.DEFAULTS, StoreLimits.DEFAULTS, new MembershipSettings(true, List.of(), null, 0, 0, 0),
-                NodeSettings.SNAPSHOT_CHUNK_BYTES, NodeSettings.CHECK_MILLIS);
+                NodeSettings.SNAPSHOT_CHUNK_BYTES, NodeSettings.CHECK_MILLIS, true);
         var cluster = new InProcessCluster();
         try {
             ports.forEach((id, port) -> cluster.nodes.add(Node.start(id, port, directory, settings, tls)));

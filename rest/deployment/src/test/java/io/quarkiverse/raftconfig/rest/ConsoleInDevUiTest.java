@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.not;
 
+import java.util.logging.Level;
+
 import org.jboss.logmanager.formatters.PatternFormatter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,9 +24,10 @@ class ConsoleInDevUiTest {
             .setLogRecordPredicate(it -> it.getLoggerName().startsWith("io.quarkiverse.raftconfig"));
 
     @Test
-    void theLogNamesItsAddress() {
-        assertThat(APPLICATION.getLogRecords()).map(new PatternFormatter("%m")::format)
-                .anyMatch(it -> it.endsWith("http://localhost:8080/raft-config/"));
+    void theLogHasOneLineThatPointsToIt() {
+        // A busy machine may cause warnings, such as that of a slow disk.
+        assertThat(APPLICATION.getLogRecords()).filteredOn(it -> it.getLevel().intValue() == Level.INFO.intValue())
+                .map(new PatternFormatter("%m")::format).singleElement().asString().contains("RAFTCFG01261", "Dev UI");
     }
 
     @Test

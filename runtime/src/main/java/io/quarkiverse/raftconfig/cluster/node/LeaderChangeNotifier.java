@@ -35,7 +35,9 @@ final class LeaderChangeNotifier extends NodeComponent {
         if (Objects.equals(node, lastLeader) && (node == null || core.term() == lastLeaderTerm)) {
             return;
         }
-        log(node);
+        if (services.settings().logsElections()) {
+            log(node);
+        }
         lastLeader = node;
         lastLeaderTerm = core.term();
         // Listeners run on another thread, and may read the status before this step has ended.

@@ -196,7 +196,9 @@ final class NodeLifecycle {
                 // It is founded, and the next start continues from there.
                 return;
             }
-            RaftConfigLog.LOG.founded(self.node().value(), clusterId.toString());
+            if (settings.logsElections()) {
+                RaftConfigLog.LOG.founded(self.node().value(), clusterId.toString());
+            }
             services.affiliation().founded(clusterId);
             host.restart(core(founded));
             host.feed(new Input.TimePassed());
@@ -205,7 +207,9 @@ final class NodeLifecycle {
 
     private void joined(ClusterId clusterId) {
         identity = new NodeIdentity(self.node(), self.storage(), clusterId);
-        RaftConfigLog.LOG.joined(self.node().value(), clusterId.toString());
+        if (settings.logsElections()) {
+            RaftConfigLog.LOG.joined(self.node().value(), clusterId.toString());
+        }
         transport.joined(clusterId);
         founding.feed(new FoundingInput.Joined());
     }

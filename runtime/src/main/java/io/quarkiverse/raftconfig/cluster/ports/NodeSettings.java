@@ -23,10 +23,11 @@ import io.quarkiverse.raftconfig.raft.RaftSettings;
  * @param limits of the size of the state
  * @param snapshotChunkBytes how much of a snapshot is sent to a peer at once
  * @param ownerCheckMillis how long a write waits for the application whose own names it has
+ * @param logsElections whether the founding of the cluster and each new leader are logged
  */
 public record NodeSettings(RaftSettings raft, SortedMap<NodeId, String> members, int snapshotEntries, long snapshotBytes,
         int inFlightMax, int idempotencyKeysMax, long idempotencyAgeMillis, HistoryLimits history, StoreLimits limits,
-        MembershipSettings membership, int snapshotChunkBytes, long ownerCheckMillis) {
+        MembershipSettings membership, int snapshotChunkBytes, long ownerCheckMillis, boolean logsElections) {
 
     /** The usual {@link #snapshotChunkBytes}. */
     public static final int SNAPSHOT_CHUNK_BYTES = 256 << 10;

@@ -22,6 +22,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
  * @param revision of the last of these changes
  */
 public record HypotheticalState(TreePMap<String, Property> properties, long revision) implements ApplicationState {
+    public static final HypotheticalState EMPTY = new HypotheticalState(TreePMap.empty(), 0);
+
     @Override
     public @Nullable Property find(String name) {
         return properties.get(name);

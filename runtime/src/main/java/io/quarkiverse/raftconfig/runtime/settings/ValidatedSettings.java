@@ -131,7 +131,7 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
         return new NodeSettings(raft, members, mapping.snapshot().entries(), mapping.snapshot().size().asLongValue(),
                 mapping.limits().inFlight(), mapping.idempotency().keys(), mapping.idempotency().age().toMillis(),
                 history(), writeLimits().store(), membership(), NodeSettings.SNAPSHOT_CHUNK_BYTES,
-                mapping.checks().timeout().toMillis());
+                mapping.checks().timeout().toMillis(), !hasPrivateStore());
     }
 
     /** The history may use as much memory as the current values. */
@@ -150,6 +150,11 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
     /** Members that a node without data asks to add it; empty for none. */
     public List<String> join() {
         return pods == null ? mapping.join().orElse(List.of()) : pods.join();
+    }
+
+    /** Whether this node is a cluster of one in dev mode or in a test. Its terms and voters are of no interest there. */
+    public boolean hasPrivateStore() {
+        return launchMode.isDevOrTest() && !isFollower() && members.isEmpty() && join().isEmpty();
     }
 
     /** Whether this node is not a member. */

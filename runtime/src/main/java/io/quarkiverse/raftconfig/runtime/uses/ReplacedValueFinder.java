@@ -19,6 +19,9 @@ import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
  * Finds the deployed values that one write replaces for the application on this node (ADR 0121). May block. Not thread-safe.
  */
 public final class ReplacedValueFinder {
+    /** The {@link ReplacedValue#source} of a default value in the code. */
+    public static final String DEFAULTS = "defaults";
+
     /** SmallRye Config names the source of a file after its URL. */
     private static final Pattern LOCATION = Pattern.compile("\\[source=(?:file|https?):/*(/.*)]");
     /** The name of the file, with {@code config/} to tell it from the packaged one. A URL may have a password elsewhere. */
@@ -98,6 +101,6 @@ public final class ReplacedValueFinder {
 
     private static String forPeople(String source) {
         Matcher file = FILE.matcher(source);
-        return source.equals(DeployedValues.DEFAULTS) ? "defaults" : file.find() ? file.group(1) : source;
+        return source.equals(DeployedValues.DEFAULTS) ? DEFAULTS : file.find() ? file.group(1) : source;
     }
 }

@@ -21,7 +21,7 @@ public final class TestSettings {
         return new NodeSettings(raft, members, snapshotEntries, snapshotBytes, inFlightMax, idempotencyKeysMax,
                 idempotencyAgeMillis, HistoryLimits.DEFAULTS, StoreLimits.DEFAULTS,
                 new MembershipSettings(true, List.of(), null, 0, 0, 0), NodeSettings.SNAPSHOT_CHUNK_BYTES,
-                NodeSettings.CHECK_MILLIS);
+                NodeSettings.CHECK_MILLIS, true);
     }
 
     static NodeSettings with(NodeSettings base, MembershipSettings other) {
@@ -44,6 +44,6 @@ public final class TestSettings {
             MembershipSettings membership, int snapshotChunkBytes) {
         return new NodeSettings(base.raft(), base.members(), base.snapshotEntries(), base.snapshotBytes(), base.inFlightMax(),
                 base.idempotencyKeysMax(), base.idempotencyAgeMillis(), history, limits, membership, snapshotChunkBytes,
-                base.ownerCheckMillis());
+                base.ownerCheckMillis(), base.logsElections());
     }
 }

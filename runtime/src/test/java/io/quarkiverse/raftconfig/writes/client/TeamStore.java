@@ -73,7 +73,7 @@ final class TeamStore {
     TeamStore(long seed) {
         cluster = new VirtualCluster(3, seed).with(base -> new NodeSettings(base.raft(), base.members(), 300,
                 base.snapshotBytes(), base.inFlightMax(), KEYS_MAX, base.idempotencyAgeMillis(), HISTORY, SIZES,
-                base.membership(), base.snapshotChunkBytes(), base.ownerCheckMillis()));
+                base.membership(), base.snapshotChunkBytes(), base.ownerCheckMillis(), base.logsElections()));
         recover();
     }
 

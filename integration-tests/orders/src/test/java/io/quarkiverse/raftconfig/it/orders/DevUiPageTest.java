@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
+import org.jboss.logmanager.formatters.PatternFormatter;
 import org.jboss.shrinkwrap.api.asset.StringAsset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -39,7 +40,8 @@ class DevUiPageTest {
                     till.fees.card=2
                     till.pin=hidden-1
                     bank.password=hidden-2
-                    """.formatted(PORT, UUID.randomUUID())), "application.properties"));
+                    """.formatted(PORT, UUID.randomUUID())), "application.properties"))
+            .setLogRecordPredicate(it -> String.valueOf(it.getMessage()).startsWith("RAFTCFG01262"));
 
     @Test
     void changesValuesUntilDevModeFollows() throws Exception {
@@ -49,6 +51,7 @@ class DevUiPageTest {
         showsWhyAValueIsRejected();
         explainsStoredValuesThatAreNotUsed();
         showsNoSecret();
+        warnsThatAnEditHasNoEffect();
         onlyReadsWhileItFollows();
     }
 
@@ -101,9 +104,25 @@ class DevUiPageTest {
         assertThat(call("list", Map.of()).encode()).doesNotContain("hidden-");
     }
 
+    private static void warnsThatAnEditHasNoEffect() throws Exception {
+        // given stored values: one that the file has too, and one that replaces only a default in the code
+        put("till.fees.card", "2");
+        put("%orders.till.discount", "10");
+        assertThat(APPLICATION.getLogRecords()).isEmpty();
+
+        // when the file gets another value for a stored name
+        APPLICATION.modifyResourceFile("application.properties", it -> it + "sign.text=Edited\n");
+
+        // then the stored one still applies, and the log names all that differ from the file, without their values
+        assertThat(get("/till")).isEqualTo("Hello");
+        assertThat(APPLICATION.getLogRecords()).map(new PatternFormatter("%s")::format).singleElement().asString()
+                .contains("Editing application.properties has no effect on bank.password, sign.text, till.pin, because")
+                .doesNotContain("hidden-", "Hello", "Edited");
+    }
+
     private static void onlyReadsWhileItFollows() throws Exception {
         // given dev mode that follows a store which is down
-        APPLICATION.modifyResourceFile("application.properties", it -> it.replaceAll(".*data-dir.*", "") + """
+        APPLICATION.modifyResourceFile("application.properties", it -> it.replaceAll(".*(data-dir|sign.text).*", "") + """
                 quarkus.raft-config.follow-in-dev-mode=true
                 quarkus.raft-config.follow=127.0.0.1:%s
                 quarkus.raft-config.startup.mode=best-effort

@@ -34,7 +34,6 @@ import io.quarkus.devui.spi.page.CardPageBuildItem;
 import io.quarkus.devui.spi.page.Page;
 import io.quarkus.resteasy.reactive.common.deployment.ApplicationResultBuildItem;
 import io.quarkus.resteasy.reactive.server.deployment.ResteasyReactiveDeploymentInfoBuildItem;
-import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.util.ClassPathUtils;
 import io.quarkus.vertx.http.deployment.HttpRootPathBuildItem;
 import io.quarkus.vertx.http.deployment.RouteBuildItem;
@@ -98,9 +97,6 @@ public final class ConsoleProcessor {
         if (RestProcessor.isSecured(config, launchMode)) {
             routes.produce(root.routeBuilder().orderedRoute(path + "/", RestProcessor.BEFORE_AUTHORIZATION)
                     .failureRoute().handler(recorder.consoleFailure()).build());
-        }
-        if (launchMode.getLaunchMode() == LaunchMode.DEVELOPMENT) {
-            recorder.logAddress(root.resolvePath(path));
         }
     }
 

@@ -55,14 +55,6 @@ public class RestRecorder {
         return context -> Arc.container().instance(ConsoleHandler.class).get().handleFailure(context);
     }
 
-    public void logAddress(String path) {
-        int port = ConfigProvider.getConfig().getValue("quarkus.http.port", Integer.class);
-        // The operating system chooses it later if it is 0.
-        if (port > 0) {
-            RaftConfigLog.LOG.console(":" + port + path);
-        }
-    }
-
     public RuntimeValue<ExtensionVersion> version(String version) {
         return new RuntimeValue<>(new ExtensionVersion(version));
     }
