@@ -102,6 +102,13 @@
             </modules>
         </profile>
         <profile>
+            <!-- Only for the stage of the same name, because its test needs the extensions in the local Maven repository. -->
+            <id>codestart</id>
+            <modules>
+                <module>codestart</module>
+            </modules>
+        </profile>
+        <profile>
             <!-- The workflow of Quarkiverse sets this property. release:prepare only sets the version of modules that it sees. -->
             <id>prepare-release</id>
             <activation>
@@ -115,6 +122,7 @@
                 <module>spring-boot</module>
                 <module>plain-quarkus</module>
                 <module>quarkus-4</module>
+                <module>codestart</module>
             </modules>
         </profile>
     </profiles>

@@ -9,7 +9,7 @@
     </parent>
     <artifactId>quarkus-raft-config-core</artifactId>
     <name>Quarkus Raft Config - Core - Runtime</name>
-    <description>Configuration on which the replicas of your application agree, without an HTTP API</description>
+    <description>Change configuration while your service runs, with a ConfigSource that Raft replicates. Choose this to follow a shared store, or to embed one without an HTTP API</description>
 
     <properties>
         <!-- For long searches, by -Pthorough or -Dtest. An ordinary build has the options of the parent POM. -->
@@ -286,11 +286,25 @@
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-extension-maven-plugin</artifactId>
             </plugin>
-            <!-- For the tests of other modules: the checkers of histories, and the cluster in virtual time. -->
             <plugin>
                 <artifactId>maven-jar-plugin</artifactId>
                 <executions>
                     <execution>
+                        <!-- The code that the tools of Quarkus put into a new project. quarkus-extension.yaml names this jar. -->
+                        <id>codestarts</id>
+                        <goals>
+                            <goal>jar</goal>
+                        </goals>
+                        <configuration>
+                            <classifier>codestarts</classifier>
+                            <classesDirectory>${project.basedir}/src/main</classesDirectory>
+                            <includes>
+                                <include>codestarts/**</include>
+                            </includes>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- For the tests of other modules: the checkers of histories, and the cluster in virtual time. -->
                         <id>shared-tests</id>
                         <goals>
                             <goal>test-jar</goal>

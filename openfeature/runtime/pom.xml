@@ -10,7 +10,7 @@
     </parent>
     <artifactId>quarkus-raft-config-openfeature</artifactId>
     <name>Quarkus Raft Config - OpenFeature - Runtime</name>
-    <description>Feature flags in the replicated configuration, evaluated in your process through OpenFeature</description>
+    <description>Feature flags in the replicated configuration, evaluated in your process. Choose this to read flags through OpenFeature: it includes Raft Config - Core</description>
 
     <dependencies>
         <dependency>

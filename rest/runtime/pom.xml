@@ -10,7 +10,7 @@
     </parent>
     <artifactId>quarkus-raft-config</artifactId>
     <name>Quarkus Raft Config - Runtime</name>
-    <description>Configuration on which the replicas of your application agree, with no config server to run</description>
+    <description>Make the replicas of your service a configuration store, replicated by Raft. Choose this to embed the store: it adds an HTTP API and a web console to Raft Config - Core</description>
 
     <properties>
         <lit-html.directory>META-INF/resources/_static/lit-html/${lit-html.version}</lit-html.directory>

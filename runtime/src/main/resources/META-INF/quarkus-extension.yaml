@@ -1,8 +1,8 @@
 # The build adds dependencies and versions, such as requiresQuarkusCore in the parent POM.
 name: "Raft Config - Core"
-description: "Configuration on which the replicas of your application agree, without an HTTP API"
+description: "Change configuration while your service runs, with a ConfigSource that Raft replicates. Choose this to follow a shared store, or to embed one without an HTTP API"
 metadata:
-  guide: "https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/how-to/embed.md"
+  guide: "https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/tutorials/add-to-your-service.md"
   icon-url: "https://raw.githubusercontent.com/quarkiverse/quarkus-raft-config/main/docs/icon.svg"
   keywords:
     - "config"
@@ -16,6 +16,11 @@ metadata:
   status: "preview"
   config:
     - "quarkus.raft-config."
-  unlisted: true
+  unlisted: false
+  codestart:
+    name: "raft-config"
+    languages:
+      - "java"
+    artifact: "${project.groupId}:quarkus-raft-config-core:codestarts:jar:${project.version}"
   cli-plugins:
     - "raft-config: ${project.groupId}:quarkus-raft-config-cli:${project.version}"

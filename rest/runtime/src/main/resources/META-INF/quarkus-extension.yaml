@@ -1,6 +1,6 @@
 # The build adds dependencies and versions, such as requiresQuarkusCore in the parent POM.
 name: "Raft Config"
-description: "Configuration on which the replicas of your application agree, with no config server to run"
+description: "Make the replicas of your service a configuration store, replicated by Raft. Choose this to embed the store: it adds an HTTP API and a web console to Raft Config - Core"
 metadata:
   guide: "https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/how-to/embed.md"
   icon-url: "https://raw.githubusercontent.com/quarkiverse/quarkus-raft-config/main/docs/icon.svg"
@@ -17,3 +17,8 @@ metadata:
   config:
     - "quarkus.raft-config."
   unlisted: false
+  codestart:
+    name: "raft-config"
+    languages:
+      - "java"
+    artifact: "${project.groupId}:quarkus-raft-config-core:codestarts:jar:${project.version}"

@@ -51,6 +51,17 @@ class ExtensionMetadataTest {
     }
 
     @Test
+    void bothAreListedWithTheSameCodestart() throws IOException {
+        JsonNode core = metadata(ConfigStore.class).path("metadata");
+        JsonNode withApi = metadata(ApiResource.class).path("metadata");
+
+        assertThat(core.path("unlisted").asBoolean()).isFalse();
+        assertThat(withApi.path("unlisted").asBoolean()).isFalse();
+        assertThat(core.path("codestart").path("name").asText()).isEqualTo("raft-config");
+        assertThat(withApi.path("codestart")).isEqualTo(core.path("codestart"));
+    }
+
+    @Test
     void namesTheDeploymentArtifact() throws IOException {
         Properties properties = new Properties();
         try (InputStream in = resource(ApiResource.class, "META-INF/quarkus-extension.properties")) {

@@ -1,0 +1,5 @@
+quarkus:
+  raft-config:
+    live: safe
+shop:
+  discount-percent: 0
