@@ -121,6 +121,9 @@
         <errorprone.of-tests>-XDerrorprone=off</errorprone.of-tests>
         <!-- A test with a tag only runs in the stage of that name (see .ci/stage), with -Pthorough, or by its name. -->
         <excludedGroups>any()</excludedGroups>
+        <!-- Maven prints only the tests that fail. The rest is in target/surefire-reports and failsafe-reports. -->
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+        <test.prints-classes>false</test.prints-classes>
         <!-- Skips the packaging of the applications that only those tests start. -->
         <skipThorough>true</skipThorough>
         <!-- An application sets these: whether it is packaged, whether -Dnative builds target/NAME-runner, and that name. -->
@@ -354,6 +357,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>${surefire-plugin.version}</version>
                     <configuration>
+                        <printSummary>${test.prints-classes}</printSummary>
                         <systemPropertyVariables>
                             <java.util.logging.manager>${test.log-manager}</java.util.logging.manager>
                         </systemPropertyVariables>
@@ -363,6 +367,7 @@
                     <artifactId>maven-failsafe-plugin</artifactId>
                     <version>${surefire-plugin.version}</version>
                     <configuration>
+                        <printSummary>${test.prints-classes}</printSummary>
                         <systemPropertyVariables>
                             <java.util.logging.manager>${test.log-manager}</java.util.logging.manager>
                         </systemPropertyVariables>
@@ -662,7 +667,7 @@
             </build>
         </profile>
         <profile>
-            <!-- Tests that are chosen by name run, whatever their tag. -->
+            <!-- Tests that are chosen by name run, whatever their tag, and print their output. -->
             <id>chosen-tests</id>
             <activation>
                 <property>
@@ -670,6 +675,8 @@
                 </property>
             </activation>
             <properties>
+                <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+                <test.prints-classes>true</test.prints-classes>
                 <excludedGroups/>
                 <skipThorough>false</skipThorough>
             </properties>
@@ -683,6 +690,8 @@
                 </property>
             </activation>
             <properties>
+                <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+                <test.prints-classes>true</test.prints-classes>
                 <excludedGroups/>
                 <skipThorough>false</skipThorough>
                 <test>none</test>

@@ -17,6 +17,8 @@ import org.w3c.dom.NodeList;
  * Fails a stage whose tests have not really run: Maven also succeeds if it finds no test, or if a test skips itself because a
  * program is missing. The arguments are the name of the stage, and when Maven was started, in seconds since 1970. It reads the
  * reports that were written since then below the working directory.
+ * <p>
+ * It also prints the stack traces and the logs of failed tests, because Maven writes those only to files.
  */
 class TestReports {
     private static final Pattern REPORT = Pattern.compile(".*/target/(.*/)?\\w+-reports/TEST-[^/]*\\.xml");
@@ -24,11 +26,17 @@ class TestReports {
     /** The test needs input from a person, another released version, IPv6 or another operating system. */
     private static final Pattern DOES_NOT_APPLY = Pattern
             .compile("runs by hand|This version |This machine has no IPv6|Disabled on operating system");
+    private static final Pattern FRAME_OF_THE_RUNNER = Pattern
+            .compile("^\\s+at (java\\.base/|org\\.junit\\.|org\\.apache\\.maven\\.|io\\.quarkus\\.test\\.)");
+    /** If an application does not start, hundreds of tests may fail for the same reason. */
+    private static final int PRINTED_FAILURES_MAX = 10;
+    private static final int PRINTED_LINES_MAX = 60;
 
     public static void main(String[] arguments) throws Exception {
         String stage = arguments[0];
         int run = 0;
         int skipped = 0;
+        int failed = 0;
         List<String> problems = new ArrayList<>();
         for (Path report : reportsSince(Instant.ofEpochSecond(Long.parseLong(arguments[1])))) {
             NodeList tests = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(report.toFile())
@@ -48,6 +56,9 @@ class TestReports {
                     // An option of Maven can make it ignore these.
                     if (test.getElementsByTagName("failure").getLength() + test.getElementsByTagName("error").getLength() > 0) {
                         problems.add(name + " has failed.");
+                        if (++failed <= PRINTED_FAILURES_MAX) {
+                            printFailure(name, test, report);
+                        }
                     }
                 }
             }
@@ -58,6 +69,22 @@ class TestReports {
         }
         problems.forEach(System.err::println);
         System.exit(problems.isEmpty() ? 0 : 1);
+    }
+
+    private static void printFailure(String name, Element test, Path report) {
+        System.out.printf("%n---- %s has failed. The whole report is in %s%n", name, report);
+        lines(test, "failure", "error").stream().filter(FRAME_OF_THE_RUNNER.asPredicate().negate())
+                .limit(PRINTED_LINES_MAX).forEach(System.out::println);
+        List<String> log = lines(test, "system-out", "system-err");
+        if (!log.isEmpty()) {
+            System.out.println("---- The end of its output:");
+            log.stream().skip(Math.max(0, log.size() - PRINTED_LINES_MAX)).forEach(System.out::println);
+        }
+    }
+
+    private static List<String> lines(Element test, String... tags) {
+        return Stream.of(tags).flatMap(tag -> Stream.ofNullable(test.getElementsByTagName(tag).item(0)))
+                .flatMap(it -> it.getTextContent().lines()).toList();
     }
 
     private static boolean mayBeSkipped(String reason, String stage) {
