@@ -91,6 +91,32 @@ class FailoverTest {
     }
 
     @Test
+    void waitsAsLongAsABusyStoreAsks() {
+        a.answer(busy(1), json(FakeStore.WRITTEN));
+        long start = System.nanoTime();
+
+        new User(a.url()).run("set", "x", "1").success();
+
+        assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(1_000_000_000);
+    }
+
+    @Test
+    void givesUpIfABusyStoreAsksForMoreThanTheTimeout() {
+        a.answer(busy(3600));
+
+        assertThat(new User(a.url()).run("set", "x", "1").failure(3)).contains("has too many requests");
+
+        assertThat(a.requests()).hasSize(1);
+    }
+
+    private static FakeStore.Answer busy(int seconds) {
+        return exchange -> {
+            exchange.getResponseHeaders().set("Retry-After", String.valueOf(seconds));
+            problem(429, "too-many-requests").send(exchange);
+        };
+    }
+
+    @Test
     void givesEachWriteANewKey() {
         a.answer(json(FakeStore.WRITTEN));
 

@@ -106,7 +106,7 @@ class LargeInputTest {
     void aSmallHeapIsALimitForAResponse() throws Exception {
         store.answer(exchange -> exchange.sendResponseHeaders(200, 400 << 20));
 
-        assertThat(runWithSmallHeap("export").failure(2)).containsPattern("the response does not fit into the \\d+M of memory");
+        assertThat(runWithSmallHeap("export").failure(2)).containsPattern("The response does not fit into the \\d+M of memory");
     }
 
     @Test

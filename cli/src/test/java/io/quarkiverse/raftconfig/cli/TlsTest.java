@@ -69,19 +69,6 @@ class TlsTest {
                 user.variables.put("https_proxy", "http://ann:p%40ss@127.0.0.1:" + proxy.getLocalPort());
                 user.run("set", "x", "1", "--store", "https://store.invalid").success();
                 assertThat(tunnel.join()).startsWith("CONNECT store.invalid:443").contains("Basic YW5uOnBAc3M=");
-
-                // and for a large request, which has a connection of another kind
-                String large = "x".repeat(100_000);
-                tunnel = CompletableFuture.supplyAsync(() -> tunnel(proxy, URI.create(store.url())));
-                user.run("set", "x", large, "--store", "https://store.invalid").success();
-                assertThat(tunnel.join()).startsWith("CONNECT store.invalid:443").contains("Basic YW5uOnBAc3M=");
-                assertThat(store.writes()).last().extracting(FakeStore.Received::body).isEqualTo(large);
-
-                // but not under a name that the certificate lacks
-                tunnel = CompletableFuture.supplyAsync(() -> tunnel(proxy, URI.create(store.url())));
-                assertThat(user.run("set", "x", large, "--store", "https://other.invalid").failure(3))
-                        .contains("other.invalid found");
-                assertThat(tunnel.join()).startsWith("CONNECT other.invalid:443");
             }
         }
     }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,11 @@ public record Body(@Nullable String origin, long length, Content content) {
     /** A regular file that is read while it is sent. */
     public static Body streaming(Path file) throws IOException {
         return new Body(file.toString(), Files.size(file), () -> Files.newInputStream(file));
+    }
+
+    /** For a message. */
+    String title() {
+        return Objects.requireNonNullElse(origin, "the request");
     }
 
     boolean isLarge() {

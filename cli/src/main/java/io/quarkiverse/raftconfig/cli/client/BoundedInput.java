@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads input into memory, up to a limit. The heap is a limit too. How much fits into it depends on the garbage collector, so
- * the command tries, and reports a failure. It does not guess a lower limit, which would reject input that fits.
+ * Reads input into memory, up to a limit. It also reports input that does not fit into the heap. It does not predict that,
+ * because the room depends on the garbage collector.
  */
 public final class BoundedInput {
     /** For settings, certificates and tokens. The certificates of all public authorities have about 200K. */

@@ -87,26 +87,15 @@ record HttpProxy(String variable, URI uri) {
 
     HttpURLConnection open(URI target) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) target.toURL()
-                .openConnection(new Proxy(Proxy.Type.HTTP, address()));
+                .openConnection(new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(uri.getHost(), port())));
         String login = uri.getUserInfo();
         if (login != null && "https".equals(target.getScheme())) {
             connection.setAuthenticator(new ProxyLogin(login));
-        } else {
-            loginHeader().forEach(connection::setRequestProperty);
+        } else if (login != null) {
+            connection.setRequestProperty("Proxy-Authorization",
+                    "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
         }
         return connection;
-    }
-
-    InetSocketAddress address() {
-        return InetSocketAddress.createUnresolved(uri.getHost(), port());
-    }
-
-    /** Empty if the variable has no login. */
-    Map<String, String> loginHeader() {
-        String login = uri.getUserInfo();
-        return login == null ? Map.of()
-                : Map.of("Proxy-Authorization",
-                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
     }
 
     private int port() {

@@ -5,13 +5,11 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.Objects;
 
 import javax.net.ssl.SSLHandshakeException;
 
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends one request to one address, once. It uses {@link HttpURLConnection}, because {@code HttpClient} starts slowly, and has
- * no timeout for a stream that falls silent. A request with a large body is an {@link Upload}.
+ * no timeout for a stream that falls silent.
  */
 record HttpTransport(Connections connections) {
     /** The store answers by itself after the timeout. Trials send an event at least every 5 seconds. */
@@ -34,47 +32,30 @@ record HttpTransport(Connections connections) {
         }
     }
 
-    /** The receiver has got only a part of the request. */
-    static final class CutOff extends NotDelivered {
-        CutOff(boolean isStalled) {
-            super(isStalled ? "it has stopped reading the request"
-                    : "it closed the connection during the request. A large file may exceed "
-                            + "quarkus.http.limits.max-body-size, or the limit of a proxy");
-        }
-    }
-
     /**
      * @param authorization null for none
      * @throws IOException if the response is lost, unless it is {@link NotDelivered}
      */
     Response send(String address, Request request, @Nullable String authorization) throws IOException {
-        URI target = URI.create(address + request.target(connections.timeout()));
-        Map<String, String> headers = new LinkedHashMap<>(request.headers());
-        if (authorization != null) {
-            headers.put("Authorization", authorization);
-        }
+        HttpURLConnection connection = connections.open(URI.create(address + request.target(connections.timeout())));
+        prepare(connection, request, authorization);
+        deliver(connection, request);
         try {
-            return request.body().isLarge() ? upload(target, headers, request) : exchange(target, headers, request);
+            return receive(connection, request);
         } catch (OutOfMemoryError e) {
             // A response has no other limit, because an export or a backup is as large as the store.
-            throw BoundedInput.exceedsHeap("the response");
-        }
-    }
-
-    private Response upload(URI target, Map<String, String> headers, Request request) throws IOException {
-        try (Upload upload = new Upload(connections, request.body())) {
-            try {
-                upload.connect(request.method(), target, headers);
-            } catch (IOException e) {
-                throw notConnected(e);
+            if (request.changesStore()) {
+                throw BoundedInput.exceedsHeap("the response");
             }
-            return receive(upload.send(responseMillis(request)), request);
+            throw CommandFailure.usage(BoundedInput.exceedsHeap("The response").getMessage() + ".");
+        } finally {
+            connection.disconnect();
         }
     }
 
-    private Response exchange(URI target, Map<String, String> headers, Request request) throws IOException {
-        HttpURLConnection connection = connections.open(target);
-        connection.setReadTimeout(responseMillis(request));
+    private void prepare(HttpURLConnection connection, Request request, @Nullable String authorization) throws IOException {
+        boolean isWatch = request.isRead() && request.headers().getOrDefault("Accept", "").contains("event-stream");
+        connection.setReadTimeout((int) connections.timeout().toMillis() + (isWatch ? WATCH_MILLIS : GRACE_MILLIS));
         connection.setRequestMethod(request.method());
         if (!request.isRead()) {
             // Without a fixed length, Java would repeat a failed write by itself.
@@ -82,63 +63,52 @@ record HttpTransport(Connections connections) {
             connection.setFixedLengthStreamingMode(request.body().length());
             connection.setRequestProperty("Content-Type", "application/json");
         }
-        headers.forEach(connection::setRequestProperty);
+        request.headers().forEach(connection::setRequestProperty);
+        if (authorization != null) {
+            connection.setRequestProperty("Authorization", authorization);
+        }
+    }
+
+    private void deliver(HttpURLConnection connection, Request request) throws IOException {
         try {
             connection.connect();
+        } catch (UnknownHostException e) {
+            throw new NotDelivered("unknown host");
+        } catch (SSLHandshakeException e) {
+            throw new NotDelivered(e.getMessage() + ". For a private certificate authority, set RAFT_CONFIG_CA_FILE");
         } catch (IOException e) {
-            throw notConnected(e);
+            throw new NotDelivered(String.valueOf(e.getMessage()));
         }
-        try {
-            if (!request.isRead()) {
-                write(request.body(), connection);
-            }
-            return receive(RawResponse.of(connection), request);
-        } finally {
-            connection.disconnect();
+        if (!request.isRead()) {
+            new Upload(request.body()).send(connection, connections.timeout());
         }
     }
 
-    private int responseMillis(Request request) {
-        boolean isWatch = request.isRead() && request.headers().getOrDefault("Accept", "").contains("event-stream");
-        return (int) connections.timeout().toMillis() + (isWatch ? WATCH_MILLIS : GRACE_MILLIS);
-    }
-
-    private static NotDelivered notConnected(IOException cause) {
-        if (cause instanceof SSLHandshakeException) {
-            return new NotDelivered(cause.getMessage() + ". For a private certificate authority, set RAFT_CONFIG_CA_FILE");
-        }
-        return new NotDelivered(cause instanceof UnknownHostException ? "unknown host" : String.valueOf(cause.getMessage()));
-    }
-
-    /** This does not block, because the buffer of the socket has room for a small body. */
-    private static void write(Body body, HttpURLConnection connection) throws CutOff {
-        try (InputStream content = body.content().open(); OutputStream out = connection.getOutputStream()) {
-            content.transferTo(out);
-        } catch (IOException e) {
-            throw new CutOff(false);
-        }
-    }
-
-    private static Response receive(RawResponse raw, Request request) throws IOException {
-        int status = raw.status();
-        String type = raw.header("Content-Type");
-        if (status == HttpURLConnection.HTTP_PROXY_AUTH) {
+    private static Response receive(HttpURLConnection connection, Request request) throws IOException {
+        int status = connection.getResponseCode();
+        if (status < 0) {
+            throw new IOException("the response is not HTTP");
+        } else if (status == HttpURLConnection.HTTP_PROXY_AUTH) {
             throw new NotDelivered("the proxy needs a login. Put the right user and password into its URL");
         } else if (status == HttpURLConnection.HTTP_UNAUTHORIZED && !request.isRead()) {
             // After a write, Java has dropped the body of this response.
             return Response.of(status, Json.MISSING);
-        } else if (type.startsWith("text/event-stream")) {
-            return listen(new BufferedReader(new InputStreamReader(raw.body(), StandardCharsets.UTF_8)), request);
+        }
+        String type = Objects.requireNonNullElse(connection.getContentType(), "");
+        InputStream stream = status < 400 ? connection.getInputStream() : connection.getErrorStream();
+        if (stream != null && type.startsWith("text/event-stream")) {
+            return listen(new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8)), request);
         } else if (status / 100 == 3) {
             throw new NotDelivered("it redirects to another address. Check the URL and the credentials");
-        } else if (status < 300 && raw.header("Raft-Config-Node").isEmpty()) {
+        } else if (status < 300 && connection.getHeaderField("Raft-Config-Node") == null) {
             if (request.changesStore() && !type.startsWith("text/html")) {
                 // A proxy may have removed the header from the response of a store.
                 throw new IOException("the response lacks the header Raft-Config-Node. Check the URL, and any proxy");
             }
             throw new NotDelivered("the response is not from a store. Check the URL");
         }
-        Response response = Response.of(raw, read(raw.body(), raw.number("Content-Length")));
+        Response response = Response.of(connection,
+                stream == null ? new byte[0] : read(stream, connection.getContentLength()));
         if (request.hasEncodedName() && isOfOtherPath(response)) {
             throw new NotDelivered("a proxy has changed or rejected the name of the property in the URL"
                     + (response.isProblem() ? "" : ", or the URL of the store is wrong")
@@ -163,7 +133,7 @@ record HttpTransport(Connections connections) {
         }
         byte[] body = new byte[length];
         if (stream.readNBytes(body, 0, length) < length) {
-            throw RawResponse.incomplete();
+            throw new EOFException("the response is incomplete");
         }
         return body;
     }

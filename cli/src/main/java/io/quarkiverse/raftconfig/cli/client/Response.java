@@ -1,7 +1,9 @@
 package io.quarkiverse.raftconfig.cli.client;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** A complete response. */
@@ -23,20 +25,22 @@ public final class Response {
         this.retryAfter = retryAfter;
     }
 
-    /** One without headers, such as the last event of a trial. */
+    /** A response without headers, such as the last event of a trial. */
     static Response of(int status, Json json) {
         return new Response(status, "", new byte[0], json, Duration.ZERO);
     }
 
     /** @throws IOException if the body is not of its type */
-    static Response of(RawResponse raw, byte[] body) throws IOException {
-        String etag = raw.header("ETag");
+    static Response of(HttpURLConnection connection, byte[] body) throws IOException {
+        int status = connection.getResponseCode();
+        String etag = Objects.requireNonNullElse(connection.getHeaderField("ETag"), "");
         // A proxy may have changed the ETag to W/"042" or "42-gzip".
-        String revision = etag.isEmpty() ? "" : etag.replaceFirst("\\D*0*(\\d+).*", "$1");
-        Json json = raw.header("Content-Type").contains("json") && body.length > 0 ? Json.parse(body) : Json.MISSING;
+        String revision = etag.replaceFirst("\\D*0*(\\d+).*", "$1");
+        String type = Objects.requireNonNullElse(connection.getContentType(), "");
+        Json json = type.contains("json") && body.length > 0 ? Json.parse(body) : Json.MISSING;
         // Only the time of a 429 counts, because the command finds a new leader sooner by itself.
-        long seconds = raw.status() == 429 ? Math.max(0, raw.number("Retry-After")) : 0;
-        return new Response(raw.status(), revision, body, json, Duration.ofSeconds(seconds));
+        int seconds = status == 429 ? Math.max(0, connection.getHeaderFieldInt("Retry-After", 0)) : 0;
+        return new Response(status, revision, body, json, Duration.ofSeconds(seconds));
     }
 
     /**
@@ -68,7 +72,7 @@ public final class Response {
         return status;
     }
 
-    /** How long a busy store wants to be left alone; zero if it does not say. */
+    /** How long to wait before the request is sent to a busy store again; zero if the store names no time. */
     Duration retryAfter() {
         return retryAfter;
     }

@@ -17,9 +17,9 @@ import io.quarkiverse.raftconfig.cli.terminal.Terminal;
  * has an idempotency key, and only the answer to that key ends the doubt. A later rejection does not, because the first request
  * may still be in progress.
  * <p>
- * A large request may be the reason why a node has failed, and must not end all members one after the other. After a broken
- * connection or a 500, it stays with the next address that takes it, and ends at the second such failure. Failures are counted,
- * and not addresses, because one address may be a load balancer.
+ * A large request may itself have crashed a node, and must not crash all members one after the other. After a broken connection
+ * or a 500, it stays with the next address that answers, and fails at the second such failure. The client counts failures, and
+ * not addresses, because one address may be a load balancer.
  */
 public final class StoreClient {
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -152,13 +152,9 @@ public final class StoreClient {
                 notBefore = later(notBefore, System.nanoTime() + response.retryAfter().toNanos());
                 isPinned |= crashes > 0;
             } catch (IOException e) {
-                if (e instanceof BoundedInput.TooLarge && !request.changesStore()) {
-                    // Another address has the same response.
-                    throw CommandFailure.usage("Can't read from the store " + name + ": " + e.getMessage() + ".");
-                }
                 reasons.put(transport.connections().describe(address), String.valueOf(e.getMessage()));
                 isLost = !(e instanceof HttpTransport.NotDelivered);
-                isCrash = isLost || e instanceof HttpTransport.CutOff;
+                isCrash = isLost || e instanceof Upload.CutOff;
                 hasReached |= isLost;
             }
             if (isCrash && request.body().isLarge()) {

@@ -1,168 +1,111 @@
 package io.quarkiverse.raftconfig.cli.client;
 
-import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
-import java.net.URI;
-import java.net.URL;
-import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
-import org.jspecify.annotations.Nullable;
-
 /**
- * One request with a large body, on a socket of its own. Another thread writes the body while the caller waits for the
- * response, because a store may reject a request before its end, and close the connection soon after. The HTTP clients of Java
- * lose that response, and have no timeout for a receiver that stops reading.
+ * Sends the body of a request. Java has no timeout for that, so another thread writes while the caller watches its progress.
  */
-final class Upload implements AutoCloseable {
+final class Upload {
     private static final int PART_BYTES = 16 << 10;
     private static final long ABANDONED = -1;
 
-    private final Connections connections;
     private final Body body;
-    private final Socket tcp = new Socket();
-    /** The bytes of the body that the writing thread has begun to send. */
+    /** The bytes that the writing thread has begun to send. */
     private final AtomicLong begun = new AtomicLong();
-    /** With TLS, this is on top of {@link #tcp}. */
-    private Socket socket = tcp;
-    private String head = "";
-    private volatile @Nullable IOException fileFailure;
 
-    Upload(Connections connections, Body body) {
-        this.connections = connections;
+    /** The receiver has got only a part of the request. Java does not read a response after that. */
+    static final class CutOff extends HttpTransport.NotDelivered {
+        private CutOff(String event, Body body) {
+            super(event + " during the upload of " + body.title() + " (" + body.length() + " bytes)"
+                    + (body.isLarge() ? ". The store or a proxy may have rejected it for its size, or for the login" : ""));
+        }
+    }
+
+    Upload(Body body) {
         this.body = body;
     }
 
-    /** Sends nothing of the request yet. */
-    void connect(String method, URI target, Map<String, String> headers) throws IOException {
-        // Unlike URI, this class knows the host of a name with an underscore.
-        URL url = target.toURL();
-        int port = url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
-        String host = url.getPort() < 0 ? url.getHost() : url.getHost() + ":" + port;
-        InetSocketAddress proxy = connections.proxyAddress(target);
-        tcp.connect(proxy == null ? new InetSocketAddress(url.getHost(), port)
-                : new InetSocketAddress(proxy.getHostString(), proxy.getPort()), connections.connectMillis());
-        tcp.setSoTimeout((int) connections.timeout().toMillis());
-
-        Map<String, String> all = new LinkedHashMap<>(headers);
-        all.put("Content-Length", String.valueOf(body.length()));
-        all.put("Connection", "close");
-        String path = url.getFile();
-        if (url.getProtocol().equals("https")) {
-            if (proxy != null) {
-                openTunnel(url.getHost() + ":" + port, connections.proxyLogin(target));
-            }
-            socket = connections.secure(tcp, url.getHost().replaceAll("[\\[\\]]", ""), port);
-        } else if (proxy != null) {
-            all.putAll(connections.proxyLogin(target));
-            path = "http://" + host + path;
-        }
-        head = head(method, path, host, all);
-    }
-
-    private void openTunnel(String authority, Map<String, String> login) throws IOException {
-        tcp.getOutputStream().write(head("CONNECT", authority, authority, login).getBytes(StandardCharsets.UTF_8));
-        int status = RawResponse.read(tcp.getInputStream()).status();
-        if (status != HttpURLConnection.HTTP_OK) {
-            throw new IOException("the proxy has rejected the tunnel with HTTP status " + status);
-        }
-    }
-
-    private static String head(String method, String path, String host, Map<String, String> headers) {
-        StringBuilder head = new StringBuilder(method + " " + path + " HTTP/1.1\r\nHost: " + host + "\r\n");
-        // Some firewalls reject a request without this header, which Java adds to the other requests.
-        head.append("User-Agent: Java/").append(System.getProperty("java.version")).append("\r\n");
-        headers.forEach((name, value) -> head.append(name).append(": ").append(value.replaceAll("[\r\n]", " ")).append("\r\n"));
-        return head.append("\r\n").toString();
-    }
-
     /**
-     * Returns as soon as a response begins.
+     * If this fails, don't close the connection, because that would wait for the writing thread.
      *
-     * @param responseMillis how long the receiver may be silent once it has the whole request
-     * @throws HttpTransport.CutOff if there is no response, and the receiver can't get the whole request
+     * @param patience how long the upload may make no progress
+     * @throws IOException if the whole request may still arrive, unless it is {@link CutOff}
+     * @throws CommandFailure if the file of the body can't be read
      */
-    RawResponse send(int responseMillis) throws IOException {
-        InputStream in = new BufferedInputStream(socket.getInputStream());
-        Thread writer = new Thread(this::write, "upload");
+    void send(HttpURLConnection connection, Duration patience) throws IOException {
+        if (!body.isLarge()) {
+            // The buffer of the socket has room for it.
+            write(connection);
+            return;
+        }
+        FutureTask<Boolean> writing = new FutureTask<>(() -> write(connection));
+        Thread writer = new Thread(writing, "upload");
         writer.setDaemon(true);
         writer.start();
-        try {
-            awaitResponseOrLastPart(in);
-        } catch (IOException e) {
-            if (fileFailure != null) {
-                throw CommandFailure.ofFile("read", String.valueOf(body.origin()), fileFailure);
-            } else if (begun.getAndSet(ABANDONED) == body.length()) {
-                throw e;
-            }
-            throw new HttpTransport.CutOff(e instanceof SocketTimeoutException);
-        }
-        socket.setSoTimeout(responseMillis);
-        return RawResponse.read(in);
-    }
-
-    /** Waits for as long as the upload makes progress within each timeout of the socket. */
-    private void awaitResponseOrLastPart(InputStream in) throws IOException {
-        in.mark(1);
-        for (long seen = 0; seen < body.length(); seen = begun.get()) {
-            try {
-                if (in.read() < 0) {
-                    throw new EOFException("it closed the connection without a response");
-                }
-                in.reset();
-                return;
-            } catch (SocketTimeoutException e) {
-                if (begun.get() == seen) {
-                    throw e;
-                }
+        for (long seen = 0; !isDone(writing, patience); seen = begun.get()) {
+            if (begun.compareAndSet(seen, ABANDONED)) {
+                throw seen == body.length() ? new IOException("it stopped reading the request")
+                        : new CutOff("it stopped reading", body);
             }
         }
     }
 
-    private void write() {
-        try (InputStream content = body.content().open()) {
-            boolean isOpen = tryToWrite(head.getBytes(StandardCharsets.UTF_8));
-            for (long start = 0; isOpen && start < body.length(); start += PART_BYTES) {
-                int length = (int) Math.min(PART_BYTES, body.length() - start);
-                byte[] part = content.readNBytes(length);
-                if (part.length < length) {
-                    throw new EOFException("it became shorter while it was sent");
+    /** Returns whether it has written all. */
+    private boolean write(HttpURLConnection connection) throws CutOff {
+        try (InputStream content = open(); OutputStream out = connection.getOutputStream()) {
+            for (long start = 0; start < body.length(); start += PART_BYTES) {
+                byte[] part = read(content, (int) Math.min(PART_BYTES, body.length() - start));
+                if (!begun.compareAndSet(start, start + part.length)) {
+                    return false;
                 }
-                isOpen = begun.compareAndSet(start, start + length) && tryToWrite(part);
+                out.write(part);
             }
-        } catch (IOException e) {
-            fileFailure = e;
-            close();
-        }
-    }
-
-    /** The caller of {@link #send} notices a broken connection by itself, after any response that has arrived. */
-    private boolean tryToWrite(byte[] bytes) {
-        try {
-            OutputStream out = socket.getOutputStream();
-            out.write(bytes);
             return true;
         } catch (IOException e) {
-            return false;
+            throw new CutOff("it closed the connection", body);
         }
     }
 
-    /** This also ends the writing thread. Closing the socket of TLS would wait for that thread. */
-    @Override
-    public void close() {
+    private InputStream open() {
         try {
-            tcp.close();
+            return body.content().open();
         } catch (IOException e) {
-            // Nothing more is read or written.
+            throw CommandFailure.ofFile("read", body.title(), e);
+        }
+    }
+
+    private byte[] read(InputStream content, int length) {
+        try {
+            byte[] part = content.readNBytes(length);
+            if (part.length < length) {
+                throw new EOFException("it became shorter while it was sent");
+            }
+            return part;
+        } catch (IOException e) {
+            throw CommandFailure.ofFile("read", body.title(), e);
+        }
+    }
+
+    private static boolean isDone(FutureTask<Boolean> writing, Duration patience) throws IOException {
+        try {
+            return writing.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            return false;
+        } catch (ExecutionException | InterruptedException e) {
+            if (e.getCause() instanceof CommandFailure ofFile) {
+                throw ofFile;
+            }
+            throw e.getCause() instanceof CutOff cutOff ? cutOff : new IOException("writing the request", e);
         }
     }
 }
