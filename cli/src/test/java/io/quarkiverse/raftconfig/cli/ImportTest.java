@@ -71,4 +71,13 @@ class ImportTest {
         assertThat(user.run("apply", "-", "--app", "orders", "--drift", "keep", "--dry-run").success())
                 .endsWith("Left out:\n! b was changed by others\n");
     }
+
+    @Test
+    void applyListsASkippedPropertyWithDriftOnce() {
+        store.answer(json("{'dryRun':true," + ADDED + ",'drift':[{'name':'%orders.b','kind':'WRITTEN'}],"
+                + "'skipped':[{'name':'%orders.b','reason':'is fixed'}]}"));
+
+        assertThat(user.run("apply", "-", "--app", "orders", "--skip", "refused", "--dry-run").success())
+                .endsWith("Left out:\n! b is fixed\n");
+    }
 }

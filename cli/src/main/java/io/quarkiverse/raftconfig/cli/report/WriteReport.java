@@ -37,7 +37,7 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
         return ended(start(response), response);
     }
 
-    /** The rest of a file is shown once, after the write. */
+    /** Without the list of what must stay in the file, which is shown once, after the write. */
     public List<String> beforeQuestion(Json preview) {
         return start(preview).lines();
     }
@@ -66,10 +66,10 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
             List<Json> rest = new ArrayList<>(skipped(response));
             response.list("drift").forEach(it -> rest.add(leftOut(it.text("name"), ChangeLines.reasonOfDrift(it))));
             response.texts("missingSecrets").forEach(it -> rest.add(leftOut(it, "is a secret that the store lacks")));
-            response.texts("unresolvedVariables").forEach(
-                    it -> rest
-                            .add(leftOut(it, "matches no declared property, so the application may not find it in the store")));
-            // The store ignores these without a word.
+            for (String variable : response.texts("unresolvedVariables")) {
+                rest.add(leftOut(variable, "matches no declared property, so the application may not find it in the store"));
+            }
+            // The response does not list these.
             rest.add(leftOut("Any values", "for other profiles, such as %dev. and %test., are not imported"));
             report.warnByReason("Keep these in the file", rest, WriteReport::subject, "reason", remedies);
         }
@@ -121,8 +121,9 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
         if (!response.has("changes") && !response.has("proposal")) {
             return Stream.empty();
         }
-        Set<String> written = changes(response).stream().map(it -> it.text("name")).collect(Collectors.toSet());
-        return response.list("drift").stream().map(it -> it.text("name")).distinct().filter(it -> !written.contains(it))
+        Set<String> listed = Stream.concat(changes(response).stream(), response.list("skipped").stream())
+                .map(it -> it.text("name")).collect(Collectors.toSet());
+        return response.list("drift").stream().map(it -> it.text("name")).distinct().filter(it -> !listed.contains(it))
                 .map(it -> leftOut(it, "was changed by others"));
     }
 
