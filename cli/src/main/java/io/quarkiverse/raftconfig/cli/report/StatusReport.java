@@ -69,8 +69,7 @@ public final class StatusReport {
             return start + ". It is a follower"
                     + (node.has("ageMillis") ? ", and its values were confirmed " + node.text("ageMillis") + " ms ago." : ".");
         }
-        return start + ". "
-                + (node.has("leader") ? "The leader is " + node.text("leader") + "." : "It knows no leader.");
+        return start + ". " + (node.has("leader") ? "The leader is " + node.text("leader") + "." : "It knows no leader.");
     }
 
     private static void add(List<String> lines, List<String> paragraph, List<?> entries) {
@@ -90,7 +89,7 @@ public final class StatusReport {
         long supported = status.list("members").stream().mapToLong(it -> it.number("newestFeatureLevel", 0)).min().orElse(0);
         if (level < supported) {
             problems.add("The feature level is " + level + ", and all members support " + supported
-                    + ". Raise it when you no longer need a way back to the earlier version");
+                    + ". Raise it with PUT /feature-level when you no longer need to downgrade");
         }
         Json running = status.at("running");
         running.texts("missingMembers").forEach(it -> problems.add(it + ": its followers are not counted"));
@@ -108,7 +107,7 @@ public final class StatusReport {
             String name = application.text("name") + ": ";
             if (application.number("sharedToken", 0) > 0) {
                 problems.add(name + "instances with the shared token, or without TLS: " + application.text("sharedToken")
-                        + ". Give them a token that reads only this application, from raft-config token create");
+                        + ". Give them a token for this application only. To create one, use raft-config token create");
             }
             boolean failsToStart = running.list("failedStarts").stream()
                     .anyMatch(it -> it.text("application").equals(application.text("name")));
