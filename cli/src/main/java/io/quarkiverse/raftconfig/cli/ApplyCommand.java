@@ -66,7 +66,7 @@ final class ApplyCommand implements Callable<Integer> {
     }
 
     private Request request(Body content, GitFile origin, boolean asDryRun) {
-        boolean acceptsUnused = "accept".equals(change.write.parameter(Objection.UNUSED, unused));
+        boolean acceptsUnused = change.write.accepts(Objection.UNUSED) || unused.equals("accept");
         Request request = file.request(context, content, origin).with("unused", acceptsUnused ? null : "reject");
         return change.addTo(guards.addTo(request, origin.path()), asDryRun, context.terminal());
     }

@@ -35,7 +35,7 @@ final class ChangeOptions {
     @Nullable
     String unknown;
 
-    /** @param more the objections that the command can meet, besides those to every write of new values */
+    /** @param more the objections that this command accepts, besides those of every write of new values */
     ChangeOptions(Objection... more) {
         write = new WriteOptions(
                 Stream.concat(Stream.of(Objection.UNKNOWN, Objection.UNJUDGED), Stream.of(more)).toArray(Objection[]::new));

@@ -98,8 +98,7 @@ final class CommandContext {
             write.requireKnownObjections();
             write.objections().forEach(it -> options.add("--accept=" + it.word()));
         });
-        remedies = new Remedies(options,
-                first instanceof Path file ? "The file " + file : "The value");
+        remedies = new Remedies(options, first instanceof Path file ? "The file " + file : "The value");
     }
 
     Remedies remedies() {

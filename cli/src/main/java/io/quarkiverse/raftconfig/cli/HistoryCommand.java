@@ -30,11 +30,11 @@ final class HistoryCommand implements Runnable {
     @Nullable
     String prefix;
 
-    @Option(names = "--since", paramLabel = "TIME", description = "Only changes of the last 30m, 8h or 7d; or from a day in UTC, such as 2026-12-27; or from a time, such as 2026-12-27T09:00:00Z.")
+    @Option(names = "--since", paramLabel = "TIME", description = "Only recent changes. Give a duration such as 8h or 7d, a day in UTC such as 2026-12-27, or a time such as 2026-12-27T09:00:00Z.")
     @Nullable
     String since;
 
-    @Option(names = "--by", paramLabel = "USER", description = "Only changes by users whose name has this part, in upper or lower case.")
+    @Option(names = "--by", paramLabel = "USER", description = "Only changes by users whose name contains this, ignoring case.")
     @Nullable
     String by;
 

@@ -51,9 +51,9 @@ final class ImportCommand implements Runnable {
     }
 
     /**
-     * The store keeps all values except those of the same source. That source is usually the one of {@code apply}, so that the
-     * file can be applied later. If the file was edited after an earlier import, a new source protects those values too. This
-     * check can't be outdated, because the write is bound to a revision that was read before it.
+     * With {@code drift=keep}, the store overwrites only values of the same source. The import usually has the source of
+     * {@code apply}, so that the file can be applied later. If that would change a value of an earlier import, it takes a new
+     * source. The result can't be outdated, because the write is bound to a revision that was read before this dry run.
      */
     private String sourceThatOnlyAdds(Body content, GitFile origin) {
         String usual = source == null ? origin.path() : source;
@@ -62,10 +62,9 @@ final class ImportCommand implements Runnable {
         return onlyAdds ? usual : usual + "#" + preview.text("revision");
     }
 
-    private Request request(Body content, GitFile origin, String name, boolean asDryRun) {
-        Request request = file.request(context, content, origin).with("mode", "merge").with("source", name)
-                .with("drift", "keep")
-                .with("skip", "refused").with("secrets", "missing");
+    private Request request(Body content, GitFile origin, String sourceName, boolean asDryRun) {
+        Request request = file.request(context, content, origin).with("mode", "merge").with("source", sourceName)
+                .with("drift", "keep").with("skip", "refused").with("secrets", "missing");
         return change.addTo(request, asDryRun, context.terminal());
     }
 }

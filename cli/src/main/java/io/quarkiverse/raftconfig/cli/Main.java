@@ -74,9 +74,8 @@ public final class Main {
     }
 
     /**
-     * In {@code set NAME -- -Xmx512m --app orders}, the options go on after the value, because the command has all its
-     * parameters
-     * then. Picocli takes everything after {@code --} for parameters, and rejects those that are left over.
+     * Allows options after the last parameter, as in {@code set NAME -- -Xmx512m --app orders}. Picocli takes all arguments
+     * after {@code --} for parameters, and rejects those that are left over.
      *
      * @return null unless the left-over arguments begin with an option of the command
      */

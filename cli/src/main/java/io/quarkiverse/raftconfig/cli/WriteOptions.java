@@ -34,7 +34,7 @@ final class WriteOptions {
 
     private final Set<Objection> objections = EnumSet.of(Objection.UNCHECKED, Objection.UNREADABLE);
 
-    /** @param more the objections that the command can meet, besides those to every write */
+    /** @param more the objections that this command accepts, besides those of every write */
     WriteOptions(Objection... more) {
         objections.addAll(List.of(more));
     }
@@ -56,10 +56,14 @@ final class WriteOptions {
         }
     }
 
+    boolean accepts(Objection objection) {
+        return accepted.contains(objection.word());
+    }
+
     /** The value for the parameter of the HTTP API that is named after {@code objection}. */
     @Nullable
     String parameter(Objection objection, @Nullable String otherwise) {
-        return accepted.contains(objection.word()) ? "accept" : otherwise;
+        return accepts(objection) ? "accept" : otherwise;
     }
 
     /** A dry run has no idempotency key, because it changes nothing. */
