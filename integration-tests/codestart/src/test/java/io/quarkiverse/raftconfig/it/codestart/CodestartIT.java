@@ -78,7 +78,8 @@ class CodestartIT {
     /** Returns the output of Maven. */
     private static String test(Path project) throws Exception {
         Path log = project.resolveSibling("build.log");
-        ProcessBuilder command = new ProcessBuilder(Path.of(System.getProperty("maven.home"), "bin", "mvn").toString(), "-B", "-ntp",
+        ProcessBuilder command = new ProcessBuilder(Path.of(System.getProperty("maven.home"), "bin", "mvn").toString(), "-B",
+                "-ntp",
                 "test",
                 "-Dmaven.repo.local=" + System.getProperty("maven.repo.local"), "-Dquarkus.http.test-port=0",
                 "-Dquarkus.analytics.disabled=true", "-DargLine=-XX:TieredStopAtLevel=1")
