@@ -1,11 +1,14 @@
 package io.quarkiverse.raftconfig.properties.state;
 
 import java.io.ByteArrayInputStream;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -21,6 +24,7 @@ public record Backup(String clusterId, String nodeId, long revision, long takenA
 
     private static final byte[] MAGIC = "RAFTCFBK".getBytes(StandardCharsets.US_ASCII);
     private static final int VERSION = 1;
+    private static final String OTHER_FILE = "this file is not a backup";
 
     public static Backup of(PublishedState state, String clusterId, String nodeId, long takenAtMillis) {
         return new Backup(clusterId, nodeId, state.revision(), takenAtMillis, state);
@@ -32,34 +36,63 @@ public record Backup(String clusterId, String nodeId, long revision, long takenA
     }
 
     public byte[] toBytes() {
-        byte[] content = StateWriter
-                .toBytes(out -> out.plain(MAGIC).u8(VERSION).string(clusterId).string(nodeId).number(revision)
-                        .number(takenAtMillis).bytes(image()));
-        return ByteBuffer.allocate(content.length + Integer.BYTES).put(content).putInt(checksum(content, content.length))
-                .array();
+        List<byte[]> image = image();
+        int imageBytes = image.stream().mapToInt(part -> part.length).sum();
+        byte[] head = StateWriter.toBytes(out -> out.plain(MAGIC).u8(VERSION).string(clusterId).string(nodeId).number(revision)
+                .number(takenAtMillis).number(imageBytes));
+        ByteBuffer file = ByteBuffer.allocate(head.length + imageBytes + Integer.BYTES).put(head);
+        image.forEach(file::put);
+        return file.putInt(checksum(file.array(), file.position())).array();
     }
 
     /**
-     * Reads a file that {@link #toBytes} of this or an earlier version has written.
+     * Rejects another file before all of it has arrived.
+     *
+     * @param firstBytes of the file, any number of them. Eight decide
+     * @throws MalformedStateException if no backup begins with them
+     */
+    public static void requireBeginning(byte[] firstBytes) {
+        int length = Math.min(firstBytes.length, MAGIC.length);
+        if (!Arrays.equals(firstBytes, 0, length, MAGIC, 0, length)) {
+            throw new MalformedStateException(OTHER_FILE);
+        }
+    }
+
+    /**
+     * Checks the beginning and the checksum of a whole file, which needs no memory.
+     *
+     * @throws MalformedStateException if it is not a backup, or is damaged
+     */
+    public static void requireIntact(byte[] file) {
+        requireBeginning(file);
+        int end = file.length - Integer.BYTES;
+        if (file.length < MAGIC.length) {
+            throw new MalformedStateException(OTHER_FILE);
+        } else if (end <= MAGIC.length || ByteBuffer.wrap(file).getInt(end) != checksum(file, end)) {
+            throw new MalformedStateException("the backup is damaged: its checksum does not match. It may be incomplete: it "
+                    + "has " + file.length + " bytes");
+        }
+    }
+
+    /**
+     * Reads a file that {@link #toBytes} of this or an earlier version has written. It makes no copy of the file.
      *
      * @throws MalformedStateException if it is any other file; the message says what is wrong
      */
     public static Backup read(byte[] file) {
-        if (file.length < MAGIC.length || !Arrays.equals(file, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-            throw new MalformedStateException("this file is not a backup");
-        }
-        int end = file.length - Integer.BYTES;
-        if (end <= MAGIC.length || ByteBuffer.wrap(file).getInt(end) != checksum(file, end)) {
-            throw new MalformedStateException("the backup is damaged: its checksum does not match. It may be incomplete: it "
-                    + "has " + file.length + " bytes");
-        }
-        return StateReader.read("a backup", Arrays.copyOfRange(file, MAGIC.length, end), in -> {
+        requireIntact(file);
+        ByteArrayInputStream content = new ByteArrayInputStream(file, MAGIC.length, file.length - MAGIC.length - Integer.BYTES);
+        return StateReader.read("a backup", content, in -> {
             in.version("backup", VERSION, VERSION);
             String clusterId = in.string();
             String nodeId = in.string();
             long revision = in.number();
             long takenAtMillis = in.number();
-            PublishedState state = StateImageCodec.read(new ByteArrayInputStream(in.bytes())).state();
+            int imageBytes = in.count();
+            if (imageBytes != content.available()) {
+                throw new MalformedStateException("a state of " + imageBytes + " bytes, with " + content.available() + " left");
+            }
+            PublishedState state = StateImageCodec.read(content).state();
             if (state.revision() != revision) {
                 throw new MalformedStateException("a backup of revision " + revision + " with a state of revision "
                         + state.revision());
@@ -70,19 +103,38 @@ public record Backup(String clusterId, String nodeId, long revision, long takenA
 
     /** The commands that restore it into an empty state, in order. {@code restore} is a unique id of this restore. */
     public List<RestorePart> parts(String restore) {
-        byte[] image = image();
-        int count = (image.length + RestorePart.BYTES - 1) / RestorePart.BYTES;
-        List<RestorePart> parts = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            byte[] bytes = Arrays.copyOfRange(image, i * RestorePart.BYTES,
-                    Math.min(image.length, (i + 1) * RestorePart.BYTES));
-            parts.add(new RestorePart(restore, i, count, state.properties().size(), state.sizeBytes(), bytes));
-        }
-        return parts;
+        List<byte[]> image = image();
+        return IntStream.range(0, image.size())
+                .mapToObj(i -> new RestorePart(restore, i, image.size(), state.properties().size(), state.sizeBytes(),
+                        image.get(i)))
+                .toList();
     }
 
-    private byte[] image() {
-        return StateWriter.toBytes(out -> StateImageCodec.write(out, state, null));
+    /** In parts of {@link RestorePart#BYTES}. One array would be copied each time it grows. */
+    private List<byte[]> image() {
+        PartsStream parts = new PartsStream();
+        StateImageCodec.write(new StateWriter(parts), state, null);
+        return parts.all();
+    }
+
+    private static final class PartsStream extends OutputStream {
+        private final List<byte[]> full = new ArrayList<>();
+        private byte[] last = new byte[RestorePart.BYTES];
+        private int size;
+
+        @Override
+        public void write(int value) {
+            if (size == last.length) {
+                full.add(last);
+                last = new byte[RestorePart.BYTES];
+                size = 0;
+            }
+            last[size++] = (byte) value;
+        }
+
+        List<byte[]> all() {
+            return Stream.concat(full.stream(), Stream.of(Arrays.copyOf(last, size))).toList();
+        }
     }
 
     private static int checksum(byte[] bytes, int length) {

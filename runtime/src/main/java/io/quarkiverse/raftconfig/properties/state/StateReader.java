@@ -29,8 +29,13 @@ final class StateReader {
      * @throws MalformedStateException if {@code bytes} are anything else, or more than that
      */
     static <T> T read(String what, byte[] bytes, Function<StateReader, T> reader) {
+        return read(what, new ByteArrayInputStream(bytes), reader);
+    }
+
+    /** As the other method, for the rest of a stream. */
+    static <T> T read(String what, InputStream bytes, Function<StateReader, T> reader) {
         try {
-            StateReader in = new StateReader(new ByteArrayInputStream(bytes));
+            StateReader in = new StateReader(bytes);
             T content = reader.apply(in);
             in.end();
             return content;

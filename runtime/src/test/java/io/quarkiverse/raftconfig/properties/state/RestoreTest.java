@@ -230,6 +230,18 @@ class RestoreTest {
         assertThatThrownBy(() -> Backup.read(longer)).isInstanceOf(MalformedStateException.class);
     }
 
+    @Test
+    void anotherFileIsRejectedByItsFirstBytes() {
+        byte[] file = large().toBytes();
+
+        for (int length = 0; length <= 9; length++) {
+            Backup.requireBeginning(Arrays.copyOf(file, length));
+        }
+        file[7]++;
+
+        assertThatThrownBy(() -> Backup.requireBeginning(Arrays.copyOf(file, 8))).hasMessage("this file is not a backup");
+    }
+
     /** Of {@link #original}, with ten properties. */
     private Backup large() {
         while (originalIndex < 10) {
