@@ -97,6 +97,9 @@ public record Backup(String clusterId, String nodeId, long revision, long takenA
                 throw new MalformedStateException("a backup of revision " + revision + " with a state of revision "
                         + state.revision());
             }
+            // No rule of a restore checks these, and a member that can't read them serves no followers and sends no events.
+            StoredToken.in(state);
+            StoredWebhook.in(state);
             return new Backup(clusterId, nodeId, revision, takenAtMillis, state);
         });
     }

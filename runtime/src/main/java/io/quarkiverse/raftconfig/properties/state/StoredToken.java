@@ -61,9 +61,15 @@ public record StoredToken(String key, TokenScope scope, long revision, String by
         return ConfigTable.below(prefix, state.properties()).values().stream().map(StoredToken::of);
     }
 
-    /** @param stored has the name of a token */
+    /**
+     * @param stored has the name of a token
+     * @throws IllegalArgumentException if its value is not that of a token
+     */
     public static StoredToken of(Property stored) {
         String[] parts = stored.value().split(" ", 2);
+        if (parts.length < 2 || parts[0].length() < ID_LENGTH) {
+            throw new IllegalArgumentException("not a token");
+        }
         return new StoredToken(parts[0], TokenScope.parse(parts[1]), stored.revision(), stored.modifiedBy(),
                 stored.modifiedAt(),
                 stored.comment());

@@ -80,12 +80,16 @@ public record StoredWebhook(String id, @Nullable String application, Property de
                 .sorted(Comparator.comparingLong(Property::revision)).map(it -> of(it, state)).toList();
     }
 
+    /** @throws IllegalArgumentException if a part is missing */
     private static StoredWebhook of(Property description, PublishedState state) {
         String id = idIn(description.name());
         String owner = description.name().substring(ID_END + 1);
-        return new StoredWebhook(id, owner.equals(WHOLE_STORE) ? null : owner, description,
-                Objects.requireNonNull(state.find(secretName(id, owner))),
-                Objects.requireNonNull(state.find(progressName(id, owner))));
+        Property secret = state.find(secretName(id, owner));
+        Property progress = state.find(progressName(id, owner));
+        if (secret == null || progress == null) {
+            throw new IllegalArgumentException("not a whole webhook");
+        }
+        return new StoredWebhook(id, owner.equals(WHOLE_STORE) ? null : owner, description, secret, progress);
     }
 
     /** The same webhook in a later state; null if it was removed. */

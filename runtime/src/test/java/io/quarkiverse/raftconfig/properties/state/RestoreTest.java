@@ -12,6 +12,8 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
@@ -240,6 +242,16 @@ class RestoreTest {
         file[7]++;
 
         assertThatThrownBy(() -> Backup.requireBeginning(Arrays.copyOf(file, 8))).hasMessage("this file is not a backup");
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "%token+0123456789abcdef.orders, key", "%token+0123456789abcdef.orders, 0123456789abcdef orders",
+            "%webhook+0123456789abcdef.orders, json origin" })
+    void aBackupWithAnUnreadableTokenOrWebhookIsRejected(String name, String value) {
+        write(null, name, value);
+        byte[] file = backup().toBytes();
+
+        assertThatThrownBy(() -> Backup.read(file)).isInstanceOf(MalformedStateException.class);
     }
 
     /** Of {@link #original}, with ten properties. */
