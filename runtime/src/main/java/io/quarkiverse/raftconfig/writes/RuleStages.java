@@ -27,6 +27,7 @@ record RuleStages(RuleChecks checks) {
 
     private void checkChanges(PendingWrite pending, WriteContext context) {
         pending.write = pending.write.kind().withChanges(pending.write, context);
+        WriteValidator.checkNameLengths(pending.write.transaction());
         check(pending, context, WriteRule.Stage.BEFORE_READ);
     }
 

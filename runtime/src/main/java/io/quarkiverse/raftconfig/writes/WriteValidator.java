@@ -74,6 +74,21 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
                         .withMessage(violations.stream().map(CodedViolation::message).collect(Collectors.joining("; ")));
     }
 
+    /** Before all rules, because the work of some grows with the square of the length of a name. */
+    static void checkNameLengths(Transaction transaction) {
+        List<CodedViolation> violations = new ArrayList<>();
+        transaction.compares().forEach(it -> addIfTooLong(violations, it.name()));
+        transaction.allChanges().forEach(it -> addIfTooLong(violations, it.name()));
+        WriteErrors.refuse(violations);
+    }
+
+    private static void addIfTooLong(List<CodedViolation> violations, String stored) {
+        String name = InternalNames.propertyOf(stored);
+        if (name.length() > PropertyName.BYTES_MAX && violations.size() < IMPORT_VIOLATIONS_MAX) {
+            addIfAny(violations, name, PropertyName.problem(name));
+        }
+    }
+
     /** {@link WriteRule#NAMES}. */
     void checkNames(Write write, WriteContext context) {
         check(write, context, ApplicationChecks.NONE::problems, IMPORT_VIOLATIONS_MAX);

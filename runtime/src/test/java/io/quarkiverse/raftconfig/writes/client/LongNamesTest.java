@@ -1,0 +1,40 @@
+package io.quarkiverse.raftconfig.writes.client;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Refused;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.writes.ChangeWrite;
+import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WriteLimits;
+
+/** The work of some rules grows with the square of the length of a name. */
+class LongNamesTest {
+
+    @ParameterizedTest
+    @EnumSource(names = { "JAVA", "HTTP" })
+    void aNameThatIsTooLongIsRejectedBeforeAnyRuleGetsIt(Write.Origin origin) {
+        // given lists of names, with which each beginning of a name is compared
+        NameRules names = new NameRules(null, NameRules.SECRET, List.of("shop.*"), List.of("payments.*"));
+        ConfigClient client = new ConfigClient(new InMemoryNode(), TestRules.of(WriteLimits.DEFAULTS, names), AnyThread.alone(),
+                0);
+
+        // when a write has a name whose beginnings would fill any heap
+        Change change = new Change("a" + "[0]".repeat(400_000), "1", Expectation.none());
+        Write write = Write.of(origin, ChangeWrite.KIND, new Transaction("ann", null, null, List.of(change)),
+                Duration.ofMinutes(1));
+
+        // then
+        assertThatThrownBy(() -> client.write(write).await().indefinitely()).isInstanceOf(Refused.class)
+                .hasMessageContaining("at most 255 bytes");
+    }
+}
