@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.cluster.follow.FollowerCommand;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerWritePolicy;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -25,7 +26,6 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Command;
-import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.Plans;
@@ -58,7 +58,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
     @Override
     public CompletionStage<Accepted> accepted(@Nullable String follower, byte[] sent, Purpose purpose, long timeoutMillis) {
         return CompletableFuture.completedFuture(sent).thenCompose(bytes -> {
-            Command command = CommandCodec.decode(bytes);
+            Command command = FollowerCommand.decode(bytes);
             StampedCommand inner = command instanceof SessionCommand sessionCommand ? sessionCommand.write()
                     : command instanceof StampedCommand stamped && stamped.idempotencyKey() != null ? stamped : null;
             if (inner == null || !inner.expectedPrefix().isEmpty()) {
@@ -109,6 +109,9 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
     /** What the follower's caller has meant, if the follower may write it. */
     private Write permitted(StampedCommand command, Duration timeout) {
         if (command instanceof Transaction transaction) {
+            // The limits come first, because the other checks take longer for each name and value.
+            writer.get().validator()
+                    .checkSizesOfTransaction(Write.of(Write.Origin.FOLLOWER, ChangeWrite.KIND, transaction, timeout));
             Stream.concat(transaction.changes().stream(), transaction.otherwise().stream())
                     .forEach(it -> require(it.name()));
             transaction.compares().forEach(it -> require(it.name()));

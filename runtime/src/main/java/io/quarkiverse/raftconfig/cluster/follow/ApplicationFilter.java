@@ -209,7 +209,7 @@ final class ApplicationFilter {
 
     private static @Nullable StampedCommand decoded(Bytes encoded) {
         try {
-            return CommandCodec.decode(encoded.toArray()) instanceof StampedCommand write ? write : null;
+            return FollowerCommand.decode(encoded.toArray()) instanceof StampedCommand write ? write : null;
         } catch (MalformedStateException | IllegalArgumentException e) {
             return null;
         }

@@ -55,14 +55,19 @@ public final class CommandCodec {
 
     /** @throws MalformedStateException if these are not the bytes of a command, all of them */
     public static Command decode(byte[] bytes) {
+        return decode(bytes, Integer.MAX_VALUE);
+    }
+
+    /** As the other method, but also rejects more than {@code countMax} compares, or changes of one branch. */
+    public static Command decode(byte[] bytes, int countMax) {
         int type = bytes.length == 0 ? 0 : bytes[0];
         return switch (type) {
             case RESTORE_PART -> StateReader.read("a part of a restore", bytes, CommandCodec::readPart);
             case ROLLBACK -> StateReader.read("a rollback", bytes, CommandCodec::readRollback);
-            case IN_SESSION -> StateReader.read("a write in a session", bytes, CommandCodec::readSessionCommand);
+            case IN_SESSION -> StateReader.read("a write in a session", bytes, in -> readSessionCommand(in, countMax));
             case BELOW_PREFIX ->
-                StateReader.read("a write with a condition for a prefix", bytes, CommandCodec::readBelowPrefix);
-            default -> TransactionCodec.decode(bytes);
+                StateReader.read("a write with a condition for a prefix", bytes, in -> readBelowPrefix(in, countMax));
+            default -> TransactionCodec.decode(bytes, countMax);
         };
     }
 
@@ -84,24 +89,24 @@ public final class CommandCodec {
                 in.number() - 1, "", in.number(), in.string());
     }
 
-    private static Command readBelowPrefix(StateReader in) {
+    private static Command readBelowPrefix(StateReader in, int countMax) {
         in.u8();
         in.version("write with a condition for a prefix", BELOW_PREFIX_VERSION, BELOW_PREFIX_VERSION);
         String prefix = in.string();
         byte[] write = in.bytes();
         return write.length > 0 && write[0] == ROLLBACK
                 ? StateReader.read("a rollback", write, CommandCodec::readRollback).withExpectedPrefix(prefix)
-                : TransactionCodec.decode(write).withExpectedPrefix(prefix);
+                : TransactionCodec.decode(write, countMax).withExpectedPrefix(prefix);
     }
 
-    private static SessionCommand readSessionCommand(StateReader in) {
+    private static SessionCommand readSessionCommand(StateReader in, int countMax) {
         in.u8();
         in.version("write in a session", SESSION_VERSION, SESSION_VERSION);
         long session = in.number();
         long serial = in.number();
         long begunAfter = in.number();
         byte[] write = in.bytes();
-        if (write.length == 0 || write[0] == IN_SESSION || !(decode(write) instanceof StampedCommand stamped)) {
+        if (write.length == 0 || write[0] == IN_SESSION || !(decode(write, countMax) instanceof StampedCommand stamped)) {
             throw new MalformedStateException("what is in a session is neither a transaction nor a rollback");
         }
         return new SessionCommand(session, serial, begunAfter, stamped);

@@ -138,7 +138,14 @@ final class StateReader {
     }
 
     <T> List<T> all(Function<StateReader, T> reader) {
+        return all(Integer.MAX_VALUE, reader);
+    }
+
+    <T> List<T> all(int countMax, Function<StateReader, T> reader) {
         int count = count();
+        if (count > countMax) {
+            throw new MalformedStateException("a list of " + count + " elements; at most " + countMax + " are allowed");
+        }
         List<T> values = new ArrayList<>(Math.min(count, 1024));
         for (int i = 0; i < count; i++) {
             values.add(reader.apply(this));

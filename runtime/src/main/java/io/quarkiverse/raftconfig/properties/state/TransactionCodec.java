@@ -43,11 +43,17 @@ public final class TransactionCodec {
 
     /** @throws MalformedStateException if these are not the bytes of a transaction, all of them */
     public static Transaction decode(byte[] bytes) {
+        return decode(bytes, Integer.MAX_VALUE);
+    }
+
+    /** @param countMax of the compares, and of the changes of each branch */
+    static Transaction decode(byte[] bytes, int countMax) {
         return StateReader.read("a transaction", bytes, in -> {
             Stamp stamp = readStamp(in, in.version("transaction", VERSION, VERSION_WITH_SECRECY));
             return new Transaction(stamp, in.string(), in.nullable(), in.nullable(), in.number() - 1, "",
-                    in.all(from -> new Compare(from.string(), readExpectation(from))), in.all(TransactionCodec::readChange),
-                    in.all(TransactionCodec::readChange));
+                    in.all(countMax, from -> new Compare(from.string(), readExpectation(from))),
+                    in.all(countMax, TransactionCodec::readChange),
+                    in.all(countMax, TransactionCodec::readChange));
         });
     }
 

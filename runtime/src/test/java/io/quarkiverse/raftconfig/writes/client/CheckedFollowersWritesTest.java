@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Expectation;
@@ -19,6 +22,7 @@ import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
+import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -79,6 +83,30 @@ class CheckedFollowersWritesTest {
         Transaction now = put("shop.x");
         Transaction later = Plans.planned(now, PlannedTime.after(Duration.ofHours(1)), null, member.state(), false);
         assertThat(accepted(now.with(List.of(now.changes().get(0), later.changes().get(0)), List.of()))).isNotNull();
+    }
+
+    @Test
+    void aFollowerCanNotMakeTheMembersKeepLongTexts() {
+        // given writes with a long text in each place that the limits of a write don't count
+        String text = "x".repeat(3_000);
+        List<StampedCommand> tooLong = List.of(put("shop.x").withKey(text), put("shop.x").commented(text),
+                put("%until+" + text + ".shop.x").withKey("key"), new Rollback("", text, "key", 0, "shop."),
+                new Rollback("", null, "key", 0, text),
+                new SessionCommand(1, 1, 0, new Transaction("", text, null, put("shop.x").changes())));
+
+        // then
+        for (StampedCommand write : tooLong) {
+            assertThatThrownBy(() -> accepted(write)).cause().hasMessage("this member can't read the write");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "129, a write has 129 compares and changes", "100001, can't read the write" })
+    void tooManyChangesAreRejectedBeforeTheirNamesAreChecked(int count, String message) {
+        Transaction write = new Transaction("", null, "key",
+                IntStream.range(0, count).mapToObj(i -> new Change("password" + i, "1", Expectation.none())).toList());
+
+        assertThatThrownBy(() -> accepted(write)).cause().hasMessageContaining(message);
     }
 
     private Command accepted(StampedCommand write) {
