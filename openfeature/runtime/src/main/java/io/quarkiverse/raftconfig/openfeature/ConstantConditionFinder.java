@@ -1,26 +1,47 @@
 package io.quarkiverse.raftconfig.openfeature;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 
 /**
  * Finds conditions that have the same result for every context, because the types of their arguments don't fit.
- *
- * @param evaluators of the flag
- * @param readsContext false within {@code map} and the like, where {@code var} reads an element
+ * A rule can refer to a
+ * large evaluator many times, so each text and each list is examined once.
  */
-record ConstantConditionFinder(JsonObject evaluators, boolean readsContext) {
+final class ConstantConditionFinder {
 
     private static final String TIMESTAMP = "$flagd.timestamp";
     private static final String FLAG_KEY = "$flagd.flagKey";
     private static final Set<String> ARITHMETIC = Set.of("+", "-", "/", "%", "min", "max");
     /** As milliseconds this is the year 2001, and as seconds 33658. */
     private static final double MILLIS_MIN = 1e12;
+
+    /** As in {@code a < b < c}. More arguments are a mistake of their own. */
+    private static final int COMPARED_MAX = 3;
+
+    private final JsonObject evaluators;
+    private final boolean readsContext;
+    private final IdentityHashMap<JsonElement, Double> numbers = new IdentityHashMap<>();
+    private final IdentityHashMap<JsonElement, List<JsonElement>> samples = new IdentityHashMap<>();
+
+    /**
+     * @param evaluators of the flag
+     * @param readsContext false within {@code map} and the like, where {@code var} reads an element
+     */
+    ConstantConditionFinder(JsonObject evaluators, boolean readsContext) {
+        this.evaluators = evaluators;
+        this.readsContext = readsContext;
+    }
 
     private enum Type {
         TEXT("text"),
@@ -37,9 +58,9 @@ record ConstantConditionFinder(JsonObject evaluators, boolean readsContext) {
     /** What is wrong, as the rest of a sentence about the operator; null if nothing is. */
     @Nullable
     String problem(String operator, List<JsonElement> written) {
-        List<JsonElement> arguments = written.stream().map(this::resolved).toList();
+        List<JsonElement> arguments = written.stream().limit(COMPARED_MAX).map(this::resolved).toList();
         if (operator.equals("var")) {
-            return arguments.size() == 1 ? ofVariable(FlagJson.plain(arguments.get(0))) : null;
+            return arguments.size() == 1 ? ofVariable(text(arguments.get(0))) : null;
         } else if (arguments.size() < 2) {
             return null;
         }
@@ -65,8 +86,8 @@ record ConstantConditionFinder(JsonObject evaluators, boolean readsContext) {
                 + problem;
     }
 
-    private @Nullable String ofVariable(@Nullable Object path) {
-        boolean isUnknown = path instanceof String name && name.startsWith("$flagd.")
+    private @Nullable String ofVariable(@Nullable String name) {
+        boolean isUnknown = name != null && name.startsWith("$flagd.")
                 && (!readsContext || !(name.equals(TIMESTAMP) || name.startsWith(FLAG_KEY)));
         return isUnknown
                 ? "never has a value: there are only " + FLAG_KEY + " and " + TIMESTAMP + ", and not for the elements of a list"
@@ -84,7 +105,9 @@ record ConstantConditionFinder(JsonObject evaluators, boolean readsContext) {
     }
 
     private @Nullable String ofNumberWith(JsonElement number, JsonElement other) {
-        double value = other.isJsonPrimitive() ? JavaScriptCoercion.number(FlagJson.plain(other)) : 0;
+        double value = other.isJsonPrimitive()
+                ? numbers.computeIfAbsent(other, it -> JavaScriptCoercion.number(FlagJson.plain(it)))
+                : 0;
         if (TIMESTAMP.equals(variable(number)) && (Double.isNaN(value) || value >= MILLIS_MIN)) {
             return TIMESTAMP + " is the number of seconds since 1970, not a date or milliseconds";
         }
@@ -96,8 +119,19 @@ record ConstantConditionFinder(JsonObject evaluators, boolean readsContext) {
             return isNoText(whole) ? "its second argument must be a list or text" : null;
         }
         return !part.isJsonObject() ? null
-                : whole.getAsJsonArray().asList().stream().map(it -> ofStrictComparison(part, resolved(it)))
+                : samples.computeIfAbsent(whole, this::firstOfEachType).stream().map(it -> ofStrictComparison(part, it))
                         .filter(it -> it != null).findFirst().orElse(null);
+    }
+
+    private List<JsonElement> firstOfEachType(JsonElement list) {
+        Set<@Nullable Type> seen = new HashSet<>();
+        List<JsonElement> first = new ArrayList<>();
+        for (JsonElement element : list.getAsJsonArray()) {
+            if (seen.add(type(resolved(element)))) {
+                first.add(resolved(element));
+            }
+        }
+        return first;
     }
 
     private boolean isNoText(JsonElement json) {
@@ -123,14 +157,16 @@ record ConstantConditionFinder(JsonObject evaluators, boolean readsContext) {
 
     /** The attribute of the context that {@code json} reads without a default; otherwise null. */
     private @Nullable String variable(JsonElement json) {
-        Object path = readsContext && json instanceof JsonObject operation ? FlagJson.plain(operation.get("var")) : null;
-        return (path instanceof List<?> list && list.size() == 1 ? list.get(0) : path) instanceof String name ? name : null;
+        JsonElement path = readsContext && json instanceof JsonObject operation ? operation.get("var") : null;
+        return text(path instanceof JsonArray list && list.size() == 1 ? list.get(0) : path);
     }
 
     private JsonElement resolved(JsonElement json) {
-        return json instanceof JsonObject object && FlagJson.plain(object.get("$ref")) instanceof String name
-                && evaluators.has(name)
-                        ? evaluators.get(name)
-                        : json;
+        String name = json instanceof JsonObject object ? text(object.get("$ref")) : null;
+        return name != null && evaluators.has(name) ? evaluators.get(name) : json;
+    }
+
+    private static @Nullable String text(@Nullable JsonElement json) {
+        return json instanceof JsonPrimitive value && value.isString() ? value.getAsString() : null;
     }
 }

@@ -14,7 +14,7 @@ import org.semver4j.Semver;
 final class FlagdOperators {
 
     /** The seed of a {@code fractional} that has none: the keys of the flag and of the user. */
-    static final JsonLogicExpression DEFAULT_SEED = data -> data instanceof Map<?, ?> variables
+    static final JsonLogicExpression DEFAULT_SEED = (data, budget) -> data instanceof Map<?, ?> variables
             && variables.get("$flagd") instanceof Map<?, ?> flagd
             && variables.get("targetingKey") instanceof String targetingKey
                     ? flagd.get("flagKey") + targetingKey

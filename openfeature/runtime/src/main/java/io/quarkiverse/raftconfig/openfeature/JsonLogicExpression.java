@@ -11,11 +11,17 @@ interface JsonLogicExpression {
 
     /** @param data what {@code var} reads: the context, or the current element within {@code map} and the like */
     @Nullable
-    Object evaluate(@Nullable Object data);
+    Object evaluate(@Nullable Object data, EvaluationBudget budget);
 
-    record Constant(@Nullable Object value) implements JsonLogicExpression {
+    /** @param steps as {@link EvaluationBudget#stepsOf} counts them */
+    record Constant(@Nullable Object value, long steps) implements JsonLogicExpression {
+
+        Constant(@Nullable Object value) {
+            this(value, EvaluationBudget.stepsOf(value));
+        }
+
         @Override
-        public @Nullable Object evaluate(@Nullable Object data) {
+        public @Nullable Object evaluate(@Nullable Object data, EvaluationBudget budget) {
             return value;
         }
     }

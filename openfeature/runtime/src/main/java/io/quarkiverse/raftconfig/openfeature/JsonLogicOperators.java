@@ -83,19 +83,19 @@ final class JsonLogicOperators {
     /** A write with fewer or more arguments is rejected. In a stored flag, a missing argument is null. */
     record Operator(int argumentsMin, int argumentsMax, Function<Call, @Nullable Object> function) {
         JsonLogicExpression with(List<JsonLogicExpression> arguments) {
-            return data -> function.apply(new Call(arguments, data));
+            return (data, budget) -> function.apply(new Call(arguments, data, budget));
         }
     }
 
     /** One evaluation of an operator. An argument is evaluated when the operator asks for it. */
-    record Call(List<JsonLogicExpression> arguments, @Nullable Object data) {
+    record Call(List<JsonLogicExpression> arguments, @Nullable Object data, EvaluationBudget budget) {
         int count() {
             return arguments.size();
         }
 
         @Nullable
         Object value(int index) {
-            return index < count() ? arguments.get(index).evaluate(data) : null;
+            return index < count() ? budget.evaluate(arguments.get(index), data) : null;
         }
 
         double number(int index) {
@@ -104,7 +104,7 @@ final class JsonLogicOperators {
 
         List<@Nullable Object> values() {
             List<@Nullable Object> values = new ArrayList<>(count());
-            arguments.forEach(it -> values.add(it.evaluate(data)));
+            arguments.forEach(it -> values.add(budget.evaluate(it, data)));
             return values;
         }
 
@@ -116,7 +116,7 @@ final class JsonLogicOperators {
         /** The second argument, with {@code element} as its data. */
         @Nullable
         Object forElement(@Nullable Object element) {
-            return count() < 2 ? null : arguments.get(1).evaluate(element);
+            return count() < 2 ? null : budget.evaluate(arguments.get(1), element);
         }
 
         boolean holdsFor(@Nullable Object element) {

@@ -19,7 +19,7 @@ record TargetingRule(JsonLogicExpression root) implements Flag.Targeting {
         Map<String, @Nullable Object> data = attributes(context);
         data.put("targetingKey", targetingKey);
         data.put("$flagd", Map.of("flagKey", flagKey, "timestamp", (double) Instant.now().getEpochSecond()));
-        Object result = root.evaluate(data);
+        Object result = new EvaluationBudget().evaluate(root, data);
         return result == null ? null : JavaScriptCoercion.text(result);
     }
 

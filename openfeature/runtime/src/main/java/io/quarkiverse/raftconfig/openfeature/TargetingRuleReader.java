@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,8 @@ final class TargetingRuleReader {
     private final Set<String> variants;
     private final JsonObject evaluators;
     private final Consumer<InvalidValue> mistakes;
+    private final ConstantConditionFinder finder;
+    private final ConstantConditionFinder finderInLoops;
     /** Otherwise many references to a large evaluator would multiply its size. */
     private final Map<Reference, JsonLogicExpression> resolved = new HashMap<>();
 
@@ -70,6 +73,8 @@ final class TargetingRuleReader {
         this.variants = variants;
         this.evaluators = evaluators;
         this.mistakes = mistakes;
+        this.finder = new ConstantConditionFinder(evaluators, true);
+        this.finderInLoops = new ConstantConditionFinder(evaluators, false);
     }
 
     JsonLogicExpression read(JsonElement targeting) {
@@ -83,9 +88,14 @@ final class TargetingRuleReader {
             return operator.equals("$ref") ? reference(object.get(operator), path, use)
                     : operation(operator, elements(object.get(operator)), path, use);
         }
+        if (json.isJsonArray()) {
+            // The name of a variant is never a list.
+            expect(!use.returns(elements(json)), path + " is not one of the variants");
+            return list(elements(json), path, use.inner(), use.inner());
+        }
         Object value = FlagJson.plain(json) instanceof Number number ? (Object) number.doubleValue() : FlagJson.plain(json);
         expect(value == null || isAllowed(value, use), path + " is not one of the variants");
-        return json.isJsonArray() ? list(elements(json), path, use.inner(), use.inner()) : new Constant(value);
+        return new Constant(value);
     }
 
     private JsonLogicExpression list(List<JsonElement> json, String path, Use ofFirst, Use ofOthers) {
@@ -93,9 +103,13 @@ final class TargetingRuleReader {
         for (int i = 0; i < json.size(); i++) {
             elements.add(expression(json.get(i), path + "[" + i + "]", i == 0 ? ofFirst : ofOthers));
         }
-        JsonLogicExpression list = data -> new JsonLogicOperators.Call(elements, data).values();
+        if (!elements.stream().allMatch(Constant.class::isInstance)) {
+            return (data, budget) -> new JsonLogicOperators.Call(elements, data, budget).values();
+        }
         // A list of a thousand tenants is built once.
-        return elements.stream().allMatch(Constant.class::isInstance) ? new Constant(list.evaluate(null)) : list;
+        List<Constant> constants = elements.stream().map(Constant.class::cast).toList();
+        return new Constant(constants.stream().map(Constant::value).collect(Collectors.toList()),
+                1 + constants.stream().mapToLong(Constant::steps).sum());
     }
 
     private JsonLogicExpression reference(JsonElement name, String path, Use use) {
@@ -118,7 +132,7 @@ final class TargetingRuleReader {
         expect(count >= operator.argumentsMin() && count <= operator.argumentsMax(), path + " has a wrong number of arguments");
         expect(!CONDITIONS.contains(name) || (isAllowed(true, use) && isAllowed(false, use)),
                 path + " returns true or false, which are not the names of variants. Put it into an if");
-        String dead = new ConstantConditionFinder(evaluators, use.readsContext()).problem(name, json);
+        String dead = (use.readsContext() ? finder : finderInLoops).problem(name, json);
         expect(dead == null, path + " " + dead);
         if (name.equals("fractional")) {
             return operator.with(seedAndShares(json, path, use));
@@ -168,7 +182,7 @@ final class TargetingRuleReader {
     }
 
     private boolean isAllowed(Object value, Use use) {
-        return !use.returns(value) || (!(value instanceof List) && variants.contains(JavaScriptCoercion.text(value)));
+        return !use.returns(value) || variants.contains(JavaScriptCoercion.text(value));
     }
 
     /** In JsonLogic, a single argument needs no brackets. */

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -169,6 +170,24 @@ class EvaluationTest {
                 + ",\"a\"]},\"on\"]}"));
 
         assertThat(client.getBooleanDetails("flag", false).getErrorCode()).isEqualTo(ErrorCode.GENERAL);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "none", "map", "filter" })
+    void nestedLoopsFailTheEvaluationBeforeTheyHoldUpTheApplication(String loop) {
+        String begin = "{\"" + loop + "\":[[0" + ",0".repeat(99) + "],{\"!\":";
+        write(withRule("{\"if\":[" + begin.repeat(8) + "true" + "}]}".repeat(8) + ",\"on\"]}"));
+
+        assertThat(client.getBooleanDetails("flag", false).getErrorMessage()).contains("more than 2000000 steps");
+    }
+
+    @Test
+    void aHundredGroupsCanBeLookedUpInAThousandTenants() {
+        String tenants = IntStream.range(0, 1_000).mapToObj(i -> "\"" + new UUID(0, i) + "\"").collect(Collectors.joining(","));
+        write(withRule("{\"if\":[{\"some\":[{\"var\":\"groups\"},{\"in\":[{\"var\":\"\"},[" + tenants + "]]}]},\"on\"]}"));
+        List<Value> groups = IntStream.range(0, 100).mapToObj(i -> new Value(new UUID(99 - i, 0).toString())).toList();
+
+        assertThat(client.getBooleanValue("flag", false, new MutableContext().add("groups", groups))).isTrue();
     }
 
     @Test

@@ -51,7 +51,7 @@ class JsonLogicTest {
     /** As a stored flag, which is evaluated in spite of mistakes. */
     static @Nullable Object answer(JsonElement rule, JsonElement data) {
         return new TargetingRuleReader(Set.of(), new JsonObject(), mistake -> {
-        }).read(rule).evaluate(value(data));
+        }).read(rule).evaluate(value(data), new EvaluationBudget());
     }
 
     static @Nullable Object value(JsonElement json) {
