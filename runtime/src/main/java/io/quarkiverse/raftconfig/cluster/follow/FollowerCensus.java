@@ -106,9 +106,10 @@ public final class FollowerCensus {
             subtree.total = report;
             subtree.known = subtree.known.after(report);
         } else if (frame instanceof FeedFrame.Builds announced) {
-            subtree.announced = new FeedFrame.Builds(
-                    List.copyOf(ApplicationBuild.limited(announced.builds().stream().limit(mayServe ? Long.MAX_VALUE : 1))),
-                    announced.buildConstraints());
+            subtree.announced = mayServe
+                    ? new FeedFrame.Builds(List.copyOf(ApplicationBuild.limited(announced.builds().stream())),
+                            announced.buildConstraints())
+                    : firstBuild(announced);
             builds = null;
             buildConstraints = null;
         } else if (frame instanceof FeedFrame.Pending pending) {
@@ -138,6 +139,14 @@ public final class FollowerCensus {
     /** Unlike the other views, it also has instances that have left. */
     public StartTable starts() {
         return starts;
+    }
+
+    /** Without the constraints of other builds, which would restrict the writes for other applications. */
+    private static FeedFrame.Builds firstBuild(FeedFrame.Builds announced) {
+        List<ApplicationBuild> first = announced.builds().stream().limit(1).toList();
+        SortedMap<ApplicationBuild, BuildConstraints> own = new TreeMap<>(announced.buildConstraints());
+        own.keySet().retainAll(first);
+        return new FeedFrame.Builds(first, own);
     }
 
     private static FeedFrame.Census firstInstance(FeedFrame.Census census) {

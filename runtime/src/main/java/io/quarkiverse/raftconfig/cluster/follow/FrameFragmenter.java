@@ -20,7 +20,23 @@ public final class FrameFragmenter {
     /** More than the largest import. The same as between members. */
     static final int FRAME_BYTES_MAX = 40 * 1024 * 1024;
 
+    /** From a follower that can't have others below it. Its largest frames are an import, and its check of one. */
+    static final int BYTES_OF_INSTANCE_MAX = 16 * 1024 * 1024;
+    static final int ELEMENTS_OF_INSTANCE_MAX = 250_000;
+
+    private final int frameBytesMax;
+    private final int elementsMax;
     private ByteWriter received = new ByteWriter();
+
+    /** For the frames of a source. */
+    public FrameFragmenter() {
+        this(FollowerIdentity.PEER);
+    }
+
+    public FrameFragmenter(FollowerIdentity sender) {
+        this.frameBytesMax = sender.mayServe() ? FRAME_BYTES_MAX : BYTES_OF_INSTANCE_MAX;
+        this.elementsMax = sender.mayServe() ? Integer.MAX_VALUE : ELEMENTS_OF_INSTANCE_MAX;
+    }
 
     public static List<byte[]> of(FeedFrame frame) {
         ByteWriter out = new ByteWriter();
@@ -47,13 +63,13 @@ public final class FrameFragmenter {
      * @throws MalformedException if the connection must be closed
      */
     public @Nullable FeedFrame received(byte[] packet) {
-        if (packet.length > BYTES_MAX || received.size() + packet.length > FRAME_BYTES_MAX) {
+        if (packet.length > BYTES_MAX || received.size() + packet.length > frameBytesMax) {
             throw new MalformedException("a frame that is too large");
         }
         ByteReader in = new ByteReader(packet);
         boolean isLast = in.u8() == 0;
         if (isLast && received.size() == 0) {
-            return FeedFrameCodec.read(in);
+            return FeedFrameCodec.read(in.limitedTo(elementsMax));
         }
         while (in.remaining() > 0) {
             received.u8(in.u8());
@@ -61,8 +77,13 @@ public final class FrameFragmenter {
         if (!isLast) {
             return null;
         }
-        ByteReader whole = new ByteReader(received.toArray());
+        ByteReader whole = new ByteReader(received.array(), 0, received.size()).limitedTo(elementsMax);
         received = new ByteWriter();
         return FeedFrameCodec.read(whole);
+    }
+
+    /** Whether it has the beginning of a frame, and waits for more. */
+    public boolean isInFrame() {
+        return received.size() > 0;
     }
 }

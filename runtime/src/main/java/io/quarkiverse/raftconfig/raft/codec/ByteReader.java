@@ -13,12 +13,13 @@ import io.quarkiverse.raftconfig.raft.Bytes;
 
 /**
  * Reads what {@link ByteWriter} wrote. Every length is checked against the available bytes before anything is allocated, so
- * hostile bytes cost no more memory than their own size. The only exception is {@link MalformedException}.
+ * hostile bytes cost memory in proportion to their size. The only exception is {@link MalformedException}.
  */
 public final class ByteReader {
     private final byte[] bytes;
     private final int end;
     private int at;
+    private int elementsLeft = Integer.MAX_VALUE;
 
     public ByteReader(byte[] bytes) {
         this(bytes, 0, bytes.length);
@@ -28,6 +29,16 @@ public final class ByteReader {
         this.bytes = bytes;
         this.at = start;
         this.end = start + length;
+    }
+
+    /**
+     * From now on, rejects more than {@code elements} in all lists together. An element of four bytes can take ten times as
+     * much
+     * memory. A slice may have as many as are left.
+     */
+    public ByteReader limitedTo(int elements) {
+        elementsLeft = elements;
+        return this;
     }
 
     public int remaining() {
@@ -62,6 +73,15 @@ public final class ByteReader {
 
     /** The number of elements that follow, each of at least {@code bytesEach} bytes. */
     public int count(int bytesEach) {
+        int count = length(bytesEach);
+        if (count > elementsLeft) {
+            throw new MalformedException("too many elements");
+        }
+        elementsLeft -= count;
+        return count;
+    }
+
+    private int length(int bytesEach) {
         int count = i32();
         if (count < 0 || (long) count * bytesEach > remaining()) {
             throw new MalformedException("a count of " + count + " with " + remaining() + " bytes left");
@@ -92,14 +112,14 @@ public final class ByteReader {
     }
 
     public Bytes bytes() {
-        int length = count(1);
+        int length = length(1);
         Bytes value = Bytes.copyOf(bytes, at, length);
         at += length;
         return value;
     }
 
     public String string() {
-        return utf8(count(1));
+        return utf8(length(1));
     }
 
     String utf8(int length) {
@@ -119,7 +139,7 @@ public final class ByteReader {
             throw new MalformedException("a length of " + length);
         }
         need(length);
-        ByteReader slice = new ByteReader(bytes, at, length);
+        ByteReader slice = new ByteReader(bytes, at, length).limitedTo(elementsLeft);
         at += length;
         return slice;
     }

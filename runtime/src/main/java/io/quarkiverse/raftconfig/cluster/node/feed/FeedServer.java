@@ -61,6 +61,14 @@ final class FeedServer implements ConnectedFollowers {
     private final Map<ReturnAddress, Asked> asked = new HashMap<>();
     /** What to do with an answer during a trial, by link. */
     private final Map<Long, Consumer<FeedFrame.Tried>> tried = new HashMap<>();
+    private final FollowerBudget budget = new FollowerBudget();
+
+    /** For the requests of followers that have no answer yet. */
+    private final Map<ReturnAddress, FollowerBudget.Claim> inProgress = new HashMap<>();
+
+    /** By link, what it holds of the budget besides these. */
+    private final Map<Long, Buffers> buffers = new HashMap<>();
+
     private long lastLink = ReturnAddress.OWN;
     private long lastQuestion;
     private Runnable onNewBuilds = () -> {
@@ -74,6 +82,10 @@ final class FeedServer implements ConnectedFollowers {
     private volatile OutdatedInstances outdated = OutdatedInstances.NONE;
     private volatile SortedSet<ApplicationBuild> builds = Collections.emptySortedSet();
     private volatile SortedMap<ApplicationBuild, BuildConstraints> buildConstraints = Collections.emptySortedMap();
+
+    /** @param unsent the answers that wait for room in the link */
+    private record Buffers(FollowerBudget.Claim incompleteFrame, FollowerBudget.Claim unsent) {
+    }
 
     private record Asked(FeedRequest.Check request, long deadlineMillis, CompletableFuture<FeedResponse> answer) {
     }
@@ -96,14 +108,21 @@ final class FeedServer implements ConnectedFollowers {
 
     void accept(FeedLink link) {
         long number = ++lastLink;
-        FrameFragmenter fragmenter = new FrameFragmenter();
         FollowerIdentity identity = identityOf(link);
+        FrameFragmenter fragmenter = new FrameFragmenter(identity);
+        Buffers held = new Buffers(budget.claim(identity), budget.claim(identity));
         links.put(number, link);
+        buffers.put(number, held);
         link.listen(new FeedLink.Listener() {
             @Override
             public void received(byte[] packet) {
                 try {
                     FeedFrame frame = fragmenter.received(packet);
+                    if (!fragmenter.isInFrame()) {
+                        held.incompleteFrame.release();
+                    } else if (!held.incompleteFrame.add(packet.length)) {
+                        closeOverBudget(number, link);
+                    }
                     if (frame != null) {
                         FeedServer.this.received(number, link, identity, frame);
                     }
@@ -139,7 +158,7 @@ final class FeedServer implements ConnectedFollowers {
     private void received(long number, FeedLink link, FollowerIdentity identity, FeedFrame sent) {
         FeedFrame frame = feedProtocol.received(loop.nowMillis(), number, sent, identity);
         if (frame instanceof FeedFrame.Ask ask) {
-            requests.accept(link,
+            begin(link, budget.claim(identity),
                     new FollowInput.Ask(new ReturnAddress(number, ask.id()), ask.timeoutMillis(), ask.request()));
         } else if (frame instanceof FeedFrame.Answer answer) {
             answered(new ReturnAddress(number, answer.id()), answer.response());
@@ -149,10 +168,47 @@ final class FeedServer implements ConnectedFollowers {
             Optional.ofNullable(tried.get(number)).ifPresent(it -> it.accept(answer));
         }
         serve(number, link);
+        // A rejection has no claim of its own, and would pile up for a follower that asks and does not read.
+        Buffers held = buffers.get(number);
+        if (sent instanceof FeedFrame.Ask && held != null && link.isFull()
+                && !held.unsent.add(FollowerBudget.REJECTION_BYTES)) {
+            closeOverBudget(number, link);
+        }
+    }
+
+    /** Ignores a request that is in progress already, because its answer is for both. */
+    private void begin(FeedLink link, FollowerBudget.Claim claim, FollowInput.Ask ask) {
+        if (inProgress.putIfAbsent(ask.returnAddress(), claim) != null) {
+            return;
+        }
+        if (claim.add(FollowerBudget.bytesOf(ask.request()))) {
+            requests.accept(link, ask);
+        } else {
+            answer(ask.returnAddress(), overBudget(ask.request()));
+        }
+    }
+
+    private static FeedResponse overBudget(FeedRequest request) {
+        boolean mayBeMade = request instanceof FeedRequest.Write write && write.isCopy();
+        return new FeedResponse.Failed(
+                mayBeMade ? FeedResponse.FailureCause.OUTCOME_UNKNOWN : FeedResponse.FailureCause.TOO_MANY_REQUESTS,
+                "the followers with this token have too many requests in progress");
+    }
+
+    private void closeOverBudget(long number, FeedLink link) {
+        LOG.debugf("The followers with the token of the one at %s hold too much memory", link.host());
+        close(number);
     }
 
     /** Sends the answer to a request of a follower, unless that has left. */
     void answer(ReturnAddress returnAddress, FeedResponse response) {
+        FollowerBudget.Claim claim = inProgress.remove(returnAddress);
+        Buffers held = buffers.get(returnAddress.link());
+        if (claim != null && held != null) {
+            held.unsent.takeOver(claim);
+        } else if (claim != null) {
+            claim.release();
+        }
         FeedLink link = links.get(returnAddress.link());
         if (link != null) {
             feedProtocol.answer(loop.nowMillis(), returnAddress, response);
@@ -313,6 +369,10 @@ final class FeedServer implements ConnectedFollowers {
     private void serve(long number, FeedLink link) {
         while (!link.isFull()) {
             FeedFrame next = feedProtocol.next(loop.nowMillis(), number);
+            // Answers go before the parts of a state.
+            if (next == null || next instanceof FeedFrame.Part) {
+                Optional.ofNullable(buffers.get(number)).ifPresent(it -> it.unsent.release());
+            }
             if (next == null) {
                 return;
             }
@@ -330,6 +390,11 @@ final class FeedServer implements ConnectedFollowers {
 
     private void forget(long number) {
         links.remove(number);
+        Buffers held = buffers.remove(number);
+        if (held != null) {
+            held.incompleteFrame.release();
+            held.unsent.release();
+        }
         tried.remove(number);
         feedProtocol.closed(loop.nowMillis(), number);
         waits.forEach(it -> it.closed(number));
