@@ -73,6 +73,7 @@
         <jspecify.version>1.0.0</jspecify.version>
         <assertj.version>3.27.6</assertj.version>
         <archunit.version>1.4.1</archunit.version>
+        <jazzer.version>0.30.0</jazzer.version>
         <jmh.version>1.37</jmh.version>
         <!-- The library of the web console, in JavaScript. -->
         <lit-html.version>3.3.3</lit-html.version>
@@ -245,6 +246,11 @@
                 <groupId>com.tngtech.archunit</groupId>
                 <artifactId>archunit</artifactId>
                 <version>${archunit.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.code-intelligence</groupId>
+                <artifactId>jazzer</artifactId>
+                <version>${jazzer.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.openjdk.jmh</groupId>

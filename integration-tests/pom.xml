@@ -13,6 +13,7 @@
 
     <modules>
         <module>combinations</module>
+        <module>fuzzing</module>
         <module>app</module>
         <module>orders</module>
         <module>secured</module>

@@ -314,6 +314,9 @@
                                 <include>io/quarkiverse/raftconfig/history/**</include>
                                 <include>io/quarkiverse/raftconfig/cluster/node/**</include>
                                 <include>io/quarkiverse/raftconfig/sim/**</include>
+                                <include>io/quarkiverse/raftconfig/cluster/follow/GoldenFrames.class</include>
+                                <include>io/quarkiverse/raftconfig/writes/client/AnyThread.class</include>
+                                <include>io/quarkiverse/raftconfig/writes/client/*Node.class</include>
                                 <include>released/data-*-temporary-secret.zip</include>
                             </includes>
                             <excludes>

@@ -1,0 +1,18 @@
+package io.quarkiverse.raftconfig.it.fuzzing;
+
+import java.io.IOException;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The long run, as a stage. */
+@Tag("fuzz")
+class JazzerTest {
+
+    @ParameterizedTest
+    @MethodSource("io.quarkiverse.raftconfig.it.fuzzing.Fuzzer#chosen")
+    void noInputIsFoundThatFails(Target target) throws IOException, InterruptedException {
+        Fuzzer.run(target);
+    }
+}
