@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.it.fuzzing;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -83,9 +82,9 @@ final class FollowerFrames implements Parser {
             source.next(0, link);
         }
         FollowerCensus census = source.census();
-        Stream.<Supplier<Object>> of(census::total, census::builds, census::buildConstraints, census::outdated,
+        Stream.<Runnable> of(census::total, census::builds, census::buildConstraints, census::outdated,
                 census::instances)
-                .forEach(Supplier::get);
+                .forEach(Runnable::run);
         census.starts().failures(0, true);
     }
 

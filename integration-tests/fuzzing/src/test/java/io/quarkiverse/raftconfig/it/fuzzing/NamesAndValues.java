@@ -3,11 +3,8 @@ package io.quarkiverse.raftconfig.it.fuzzing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
@@ -41,13 +38,13 @@ final class NamesAndValues {
             }
             ParsedName parsed = ParsedName.of(name);
             parsed.segments().forEach(ParsedName.Segment::keyOfGroup);
-            Stream.<Supplier<@Nullable Object>> of(parsed::beginnings, parsed::around, parsed::list, parsed::listsAround,
+            Stream.<Runnable> of(parsed::beginnings, parsed::around, parsed::list, parsed::listsAround,
                     parsed::root,
-                    parsed::profile).forEach(Supplier::get);
-            Stream.<Predicate<String>> of(RULES::isProtected, RULES::isForAdministrators, RULES::isStorableForOthers,
+                    parsed::profile).forEach(Runnable::run);
+            Stream.<Consumer<String>> of(RULES::isProtected, RULES::isForAdministrators, RULES::isStorableForOthers,
                     RULES::isSecretByName, RULES::isTriedFirst, RULES::needsApproval, RULES::isRestricted,
                     RULES::mayChangeSecurity,
-                    InternalNames::contain, FeatureFlags::isName).forEach(it -> it.test(name));
+                    InternalNames::contain, FeatureFlags::isName).forEach(it -> it.accept(name));
             InternalNames.propertyOf(name);
             LogLevelNames.withQuotes(name);
             RestClientHeaderNames.problem(name, "x");
@@ -69,8 +66,8 @@ final class NamesAndValues {
             PropertyValueRules.problem(value);
             EmbeddedPasswords.replaced(value);
             RestClientHeaderNames.problem("quarkus.rest-client.headers.x", value);
-            Stream.<Predicate<String>> of(EmbeddedPasswords::areIn, FeatureFlags::isValueWithoutText, FeatureFlags::isBoolean,
-                    LogLevelNames::isValue).forEach(it -> it.test(value));
+            Stream.<Consumer<String>> of(EmbeddedPasswords::areIn, FeatureFlags::isValueWithoutText, FeatureFlags::isBoolean,
+                    LogLevelNames::isValue).forEach(it -> it.accept(value));
         }
 
         @Override

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
@@ -41,8 +40,8 @@ final class States {
     /** Asks a state what the routes, the leader and the followers ask. */
     static void use(PublishedState state) {
         ClientVisibleState visible = state.visible();
-        Stream.<Supplier<Object>> of(visible::table, visible::profiles, visible::plans, visible::droppedPlans, visible::tokens,
-                visible::webhooks, state::encryptedNames).forEach(Supplier::get);
+        Stream.<Runnable> of(visible::table, visible::profiles, visible::plans, visible::droppedPlans, visible::tokens,
+                visible::webhooks, state::encryptedNames).forEach(Runnable::run);
         visible.proposals().forEach(visible::differenceOf);
         visible.newestFirst().limit(3).forEach(it -> visible.planEvents(it.revision()));
         visible.permanentAt(state.revision());

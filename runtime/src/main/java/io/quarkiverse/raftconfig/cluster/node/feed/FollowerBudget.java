@@ -24,13 +24,13 @@ final class FollowerBudget {
     static final long ASSURED_BYTES = 2 << 20;
 
     /** The least that a request counts. So one token can't use up the default of {@code limits.in-flight}. */
-    static final int REQUEST_BYTES = 32 << 10;
+    static final long REQUEST_BYTES = 32 << 10;
 
     /** Of a request that waits for a revision, maybe for a day. The node does some work for it with each frame. */
-    static final int AWAIT_BYTES = 256 << 10;
+    static final long AWAIT_BYTES = 256 << 10;
 
     /** Of an answer that only rejects a request. */
-    static final int REJECTION_BYTES = 1 << 10;
+    static final long REJECTION_BYTES = 1 << 10;
 
     private final Map<String, Long> bytesByToken = new HashMap<>();
     private long totalBytes;
