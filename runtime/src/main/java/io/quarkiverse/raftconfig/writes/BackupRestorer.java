@@ -36,10 +36,7 @@ record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
      * @return only the last part can fail with {@link OutcomeUnknown}: nothing is restored before it
      */
     private CompletableFuture<CompletedWrite> restore(Backup backup, PendingWrite pending, PublishedState state) {
-        if (!state.isFresh()) {
-            throw RejectedWrite
-                    .conflict(text(Outcome.NotRestored.Reason.NOT_FRESH) + ": it is at revision " + state.revision());
-        }
+        requireEmpty(state);
         NodeStatus status = nodeClient.node().status();
         int level = levelNeededFor(backup.state());
         if (!status.reads(level)) {
@@ -59,6 +56,13 @@ record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
         return pending.write.is(Write.Option.DRY_RUN)
                 ? CompletableFuture.completedFuture(CompletedWrite.of(new Outcome.Restored(backup.revision())))
                 : put(parts, 0, pending);
+    }
+
+    static void requireEmpty(PublishedState state) {
+        if (!state.isFresh()) {
+            throw RejectedWrite
+                    .conflict(text(Outcome.NotRestored.Reason.NOT_FRESH) + ": it is at revision " + state.revision());
+        }
     }
 
     /** So that every member can read {@code state} in a snapshot. */

@@ -234,8 +234,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
         int operations = transaction.compares().size() + transaction.changes().size() + transaction.otherwise().size()
                 + write.internal().size();
         if (operations > limits.transactionOperations()) {
-            throw tooLarge("a write has " + operations + " compares and changes", limits.transactionOperations(),
-                    "limits.transaction-operations");
+            throw tooManyOperations(String.valueOf(operations));
         }
         long total = transaction.compares().stream()
                 .mapToLong(it -> checkSizes(new Change(it.name(), null, it.expectation()))).sum()
@@ -244,6 +243,12 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
             throw tooLarge("a write has " + total + " bytes of names and values", limits.transactionBytes(),
                     "limits.transaction-size");
         }
+    }
+
+    /** @param count of the compares and changes of a write */
+    public LimitExceeded tooManyOperations(String count) {
+        return tooLarge("a write has " + count + " compares and changes", limits.transactionOperations(),
+                "limits.transaction-operations");
     }
 
     /** @return the bytes of the name, the value and the expected value together */

@@ -122,6 +122,11 @@ public final class Writer {
         return applications.overrides(write, reader.local());
     }
 
+    /** @throws RejectedWrite if this node has data already, so that no backup can be restored */
+    public void requireEmptyStore() {
+        BackupRestorer.requireEmpty(nodeClient.node().state());
+    }
+
     /** Ends the trials in progress, because the node is stopping. */
     public void endTrials() {
         trials.endAll();

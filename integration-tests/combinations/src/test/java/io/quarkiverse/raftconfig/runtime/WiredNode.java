@@ -56,6 +56,7 @@ import io.quarkiverse.raftconfig.rest.applications.TokenSettings;
 import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
 import io.quarkiverse.raftconfig.rest.cluster.DiskSpace;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
+import io.quarkiverse.raftconfig.rest.http.MemoryBudget;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkiverse.raftconfig.rest.webhooks.AllowedHosts;
@@ -103,6 +104,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 @NullMarked
 public final class WiredNode {
     private static final String PROFILE = "prod";
+    private static final long HEAP_BYTES = 1L << 30;
     private static final String PEER_SECRET = "the secret from which tokens are made";
     private static final Keyring KEYS = new Keyring(ReleasedData.KEY, List.of());
     private static final Validator VALIDATOR = Validation.buildDefaultValidatorFactory().getValidator();
@@ -184,7 +186,7 @@ public final class WiredNode {
         ApplicationBuild build = new ApplicationBuild(deployment.name(), schema.fingerprint(), profiles);
         client = new ConfigClient(node, new WriteValidator(WriteLimits.DEFAULTS, checks, encryption),
                 new OnLoop(loop::execute), 100);
-        api = new ApiResource(node, client, new Responses(node, StreamIntervals.DEFAULTS), usageReporter, values, build,
+        api = new ApiResource(node, client, new Responses(node), new MemoryBudget(HEAP_BYTES), usageReporter, values, build,
                 components,
                 StreamIntervals.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null, null, true), new DiskSpace(null),

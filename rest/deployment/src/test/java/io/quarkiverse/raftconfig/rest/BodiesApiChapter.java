@@ -14,6 +14,7 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
@@ -110,6 +111,23 @@ public class BodiesApiChapter {
     }
 
     @Test
+    void acceptsLargeBodiesAndThoseWithoutALengthOverHttp2() throws Exception {
+        HttpClient client = HttpClient.newHttpClient();
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://localhost:" + RestAssured.port + LIST + "/two"))
+                .header("Content-Type", "application/json");
+        // The first request upgrades the connection.
+        client.send(request.GET().build(), HttpResponse.BodyHandlers.discarding());
+
+        for (BodyPublisher body : List.of(BodyPublishers.ofByteArray(padded(100_000)), inChunks(padded(20)))) {
+            HttpResponse<String> response = client.send(request.PUT(body).build(), HttpResponse.BodyHandlers.ofString());
+
+            assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
+            assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
+        }
+        assertTooLarge(client.send(request.PUT(inChunks(padded(PUT_BYTES_MAX + 1))).build(), HttpResponse.BodyHandlers.ofString()));
+    }
+
+    @Test
     void acceptsTheMaximumSizeAndNotOneByteMore() throws Exception {
         byte[] most = padded(PUT_BYTES_MAX);
         byte[] tooMuch = padded(PUT_BYTES_MAX + 1);
@@ -124,9 +142,21 @@ public class BodiesApiChapter {
     @Test
     void returnsAProblemForTheLimitOfTheServer() throws Exception {
         // An invalid backup is rejected for its content, up to the size limit of the server.
-        HttpResponse<String> most = send("POST", RESTORE, "application/octet-stream", inChunks(new byte[SERVER_BYTES_MAX]));
+        byte[] beginning = "RAFTCFBK".getBytes(StandardCharsets.US_ASCII);
+        HttpResponse<String> most = send("POST", RESTORE, "application/octet-stream",
+                inChunks(Arrays.copyOf(beginning, SERVER_BYTES_MAX)));
         assertThat(most.statusCode()).as(most.body()).isEqualTo(400);
-        assertTooLarge(send("POST", RESTORE, "application/octet-stream", inChunks(new byte[SERVER_BYTES_MAX + 1])));
+        assertTooLarge(
+                send("POST", RESTORE, "application/octet-stream", inChunks(Arrays.copyOf(beginning, SERVER_BYTES_MAX + 1))));
+    }
+
+    @Test
+    void rejectsAnotherFileThanABackupAfterItsFirstBytes() throws Exception {
+        try (Talk talk = new Talk()) {
+            talk.head("POST", RESTORE, "Content-Length: " + SERVER_BYTES_MAX).say("<html>");
+
+            assertThat(talk.rest()).startsWith("HTTP/1.1 400 ").contains("this file is not a backup");
+        }
     }
 
     @Test
@@ -141,6 +171,18 @@ public class BodiesApiChapter {
                     .containsIgnoringCase("Content-Type: application/problem+json").containsIgnoringCase("Connection: close");
         }
         given().get(LIST + "/endless").then().statusCode(404);
+    }
+
+    @Test
+    void aClientThatReadsOnlyAfterItsWholeBodyGetsTheRejection() throws Exception {
+        try (Talk talk = new Talk()) {
+            talk.head("POST", "/raft-config/v1/import", "Content-Length: " + 100_000_000);
+            for (int i = 0; i < 100; i++) {
+                talk.say("x".repeat(1_000_000));
+            }
+
+            assertThat(talk.rest()).startsWith("HTTP/1.1 413 ").contains("quarkus.raft-config.limits.import-size");
+        }
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.rest.Route.Access;
+import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.CallerReads;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.applications.ApplicationList;
@@ -42,6 +43,8 @@ import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
 import io.quarkiverse.raftconfig.rest.cluster.StatusReads;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.LargeResponseSender;
+import io.quarkiverse.raftconfig.rest.http.MemoryBudget;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkiverse.raftconfig.rest.imports.ImportTextReport;
@@ -76,6 +79,7 @@ import io.vertx.ext.web.RoutingContext;
 @Singleton
 public class ApiResource {
     private final TimeLimits limits;
+    private final MemoryBudget budget;
     private final OperationRunner runner;
     private final PropertyReads reads;
     private final PropertyWrites writes;
@@ -99,8 +103,8 @@ public class ApiResource {
     private final MembershipOperations members;
     private final ClusterOperations operations;
 
-    public ApiResource(Node node, ConfigClient client, Responses responses, UsageReporter usageReporter,
-            DeclaredValueValidator values,
+    public ApiResource(Node node, ConfigClient client, Responses responses, MemoryBudget budget,
+            UsageReporter usageReporter, DeclaredValueValidator values,
             ApplicationBuild build,
             LiveComponentRegistry components, StreamIntervals intervals, ConsoleSettings settings, DiskSpace disk,
             ExtensionVersion version,
@@ -108,16 +112,17 @@ public class ApiResource {
         OverrideResolver overrideResolver = usageReporter.overrideResolver();
         WriteResponses writeResponses = new WriteResponses(node, client, usageReporter, build, settings.otherValues());
         this.limits = node.limits();
-        this.runner = new OperationRunner(responses);
+        this.budget = budget;
+        this.runner = new OperationRunner(responses, new LargeResponseSender(intervals));
         this.reads = new PropertyReads(client);
         this.writes = new PropertyWrites(client, writeResponses);
         this.rollbacks = new RollbackOperations(writeResponses, client);
         this.plans = new PlanOperations(writeResponses, client);
         this.retirement = new ApplicationRetirement(node, client, writeResponses, tokenSettings);
-        this.proposals = new ProposalOperations(responses, writeResponses, client, node, retirement::requireStopped);
-        this.history = new HistoryReads(responses, client, node);
+        this.proposals = new ProposalOperations(writeResponses, client, node, retirement::requireStopped);
+        this.history = new HistoryReads(client, node);
         this.applications = new ApplicationReads(node, usageReporter.names());
-        this.files = new PropertyFiles(responses, writeResponses, client, overrideResolver, usageReporter.usageAnalyzer(),
+        this.files = new PropertyFiles(writeResponses, client, overrideResolver, usageReporter.usageAnalyzer(),
                 new OverrideSearch(client, usageReporter, build),
                 new VariableNames(node instanceof MemberNode ? applications::schemas
                         : isWanted -> Uni.createFrom()
@@ -125,7 +130,7 @@ public class ApiResource {
                         build, client),
                 () -> node instanceof MemberNode member ? member.applications().builds() : List.of(build));
         this.watches = new WatchReads(responses, client, intervals);
-        this.spring = new SpringReads(responses, client, overrideResolver);
+        this.spring = new SpringReads(client, overrideResolver);
         this.status = new StatusReads(node, usageReporter.schema(), usageReporter.outdatedValueFinder(), components, client,
                 version,
                 disk, settings);
@@ -135,7 +140,7 @@ public class ApiResource {
         this.applicationList = new ApplicationList(node, tokens, client.validator().limits().store());
         this.effective = new EffectiveValueReads(node, client, usageReporter, components,
                 new DeployedValueViews(usageReporter, client, settings));
-        this.backups = new BackupOperations(responses, client, writeResponses, tokens::isValid);
+        this.backups = new BackupOperations(client, writeResponses, tokens::isValid);
         this.webhooks = webhooks;
         this.members = new MembershipOperations(node);
         this.operations = new ClusterOperations(node, client);
@@ -146,7 +151,8 @@ public class ApiResource {
     }
 
     private ApiCall callOf(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return new ApiCall(uri, headers, context, sent, limits);
+        return new ApiCall(uri, headers, context, sent, limits,
+                budget.claimOf(context, () -> Caller.of(context).account()));
     }
 
     /** Answers another member that asks for what only the application on this node knows. */
@@ -292,8 +298,7 @@ public class ApiResource {
     @Path("import")
     @Access(right = Right.WRITE, body = BodyLimit.IMPORT)
     public Uni<Response> importFile(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        ApiCall call = callOf(uri, headers, context, sent);
-        return ImportTextReport.ifWanted(call, runner.respond(call, files::importFile));
+        return runner.respond(callOf(uri, headers, context, sent), files::importFile, ImportTextReport::ifWanted);
     }
 
     @GET

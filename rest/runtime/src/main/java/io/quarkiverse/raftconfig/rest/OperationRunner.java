@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest;
 
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 import jakarta.ws.rs.core.Response;
@@ -9,7 +10,9 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
+import io.quarkiverse.raftconfig.rest.http.LargeResponseSender;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.MemoryClaim;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.TrialReport;
@@ -17,12 +20,17 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 
-/** Runs the operation of an HTTP request, and turns its result or failure into the response. */
+/**
+ * Runs the operation of an HTTP request, and turns its result or failure into the response. A small request stays on its event
+ * loop, and a large one continues on worker threads: its {@link MemoryClaim} decides.
+ */
 final class OperationRunner {
     private final Responses responses;
+    private final LargeResponseSender sender;
 
-    OperationRunner(Responses responses) {
+    OperationRunner(Responses responses, LargeResponseSender sender) {
         this.responses = responses;
+        this.sender = sender;
     }
 
     /** As {@link #respond}, for an operation that only has JSON. */
@@ -38,17 +46,26 @@ final class OperationRunner {
      * has tried its values and sent events, the response is the last one.
      */
     Uni<Response> respond(ApiCall call, Function<ApiCall, Uni<ResponseBuilder>> operation) {
+        return respond(call, operation, (same, response) -> response);
+    }
+
+    /** @param convert changes the form of the response, whether the operation has succeeded or not */
+    Uni<Response> respond(ApiCall call, Function<ApiCall, Uni<ResponseBuilder>> operation,
+            BiFunction<ApiCall, Response, Response> convert) {
         boolean isStranger = !Caller.of(call).rights().have(Right.READ);
-        return onEventLoop(Uni.createFrom().deferred(() -> operation.apply(call)))
+        MemoryClaim memory = call.memory();
+        Uni<ResponseBuilder> result = RequestBodyReader.afterBody(call.context(), () -> memory.run(() -> operation.apply(call)));
+ return memory.keptDuring(onEventLoop(result)
                 .map(it -> isStranger ? Responses.withoutHeaders(it) : responses.withHeaders(it))
                 .onFailure().recoverWithItem(failure -> {
                     Problem problem = problemOf(failure);
                     return isStranger ? Responses.withoutHeaders(problem.response()) : responses.of(problem);
                 })
-                .flatMap(response -> TrialReport.finish(call.context(), response));
+                .flatMap(response -> TrialReport.finish(call.context(), convert.apply(call, response)))
+                .flatMap(response -> sender.sendIfLarge(call.context(), response)));
     }
 
-    /** The filters of the application may have run on a worker thread. Operations expect the event loop of the request. */
+    /** The filters of the application may have run on a worker thread. Operations expect the context of the request. */
     private static <T> Uni<T> onEventLoop(Uni<T> operation) {
         Context request = Vertx.currentContext();
         return request == null || Context.isOnEventLoopThread() ? operation

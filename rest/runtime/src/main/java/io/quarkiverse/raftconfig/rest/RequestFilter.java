@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.Response;
@@ -11,9 +12,11 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.rest.access.Authentication;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.http.MemoryBudget;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.vertx.core.http.HttpConnection;
@@ -25,20 +28,24 @@ import io.vertx.ext.web.RoutingContext;
 
 /**
  * Checks requests before Quarkus REST reads their bodies: the site ({@link CrossSiteRequests}), the caller
- * ({@link Authentication}, {@code Rights}), the method and the size of the body. Quarkus would reject unknown methods and large
+ * ({@link Authentication}, {@code Rights}), the method, and the size of the body and the memory for it. Quarkus would reject
+ * unknown methods and large
  * bodies too, but without a {@link Problem}. Only requests to this API pass through here.
  */
 @Singleton
 public class RequestFilter {
-    private static final long LINGER_MILLIS = 2_000;
-    /** When a request is rejected, a body up to this size is skipped. For a larger one the connection is closed. */
-    private static final int DISCARDED_BYTES_MAX = 64 << 10;
+    
 
     private final Responses responses;
     private final Authentication authentication;
     private final WriteLimits limits;
+    private final MemoryBudget budget;
+    private final StreamIntervals intervals;
 
-    public RequestFilter(Responses responses, Authentication authentication, ConfigClient client) {
+    public RequestFilter(Responses responses, Authentication authentication, ConfigClient client, MemoryBudget budget,
+            StreamIntervals intervals) {
+        this.budget = budget;
+        this.intervals = intervals;
         this.responses = responses;
         this.authentication = authentication;
         this.limits = client.validator().limits();
@@ -118,7 +125,7 @@ public class RequestFilter {
             reject(context, Problem.invalid("name", "has a semicolon, which must be encoded as %3B"));
         } else {
             caller.attachTo(context);
-            checkBody(context, Math.min(scope.bodyBytesMax(), route.access().body().bytesMax(limits)));
+            checkBody(caller, context, route.access().body(), scope);
         }
     }
 
@@ -137,52 +144,30 @@ public class RequestFilter {
         return path.chars().filter(it -> it == '/').count();
     }
 
-    private void checkBody(RoutingContext context, long max) {
-        if (contentLength(context.request()) > max) {
-            respondAndClose(context, Problem.bodyTooLarge(max));
-        } else if (RequestBodyReader.hasUnknownLength(context.request())) {
-            new RequestBodyReader(context, max, () -> respondAndClose(context, Problem.bodyTooLarge(max))).read();
-        } else {
-            context.next();
+    private void checkBody(Caller caller, RoutingContext context, BodyLimit kind, Scope scope) {
+        // No array can have more.
+        long max = Math.min(Math.min(scope.bodyBytesMax(), kind.bytesMax(limits)), Integer.MAX_VALUE - 8);
+        if (RequestBodyReader.contentLength(context.request()) > max) {
+            UnreadBody.skipAndClose(context, true);
+            write(context.request(), kind.exceeded(max, limits));
+            return;
         }
+        if (RequestBodyReader.isNeededFor(context.request())) {
+            new RequestBodyReader(context, kind, max, () -> kind.exceeded(max, limits), budget.claimOf(context, caller::account))
+                    .takeOver(intervals.stuck());
+        }
+        context.next();
     }
 
-    private static long contentLength(HttpServerRequest request) {
-        String length = request.getHeader("Content-Length");
-        try {
-            return length == null ? 0 : Long.parseLong(length);
-        } catch (NumberFormatException e) {
-            return 0;
-        }
-    }
-
+    /** A small body is skipped. For any other, the connection is closed. */
     private void reject(RoutingContext context, Problem problem) {
         HttpServerRequest request = context.request();
-        if (contentLength(request) > DISCARDED_BYTES_MAX || RequestBodyReader.hasUnknownLength(request)) {
-            respondAndClose(context, problem);
-        } else {
-            write(request, problem);
+        if (RequestBodyReader.isNeededFor(request)) {
+            UnreadBody.skipAndClose(context, false);
+        } else if (!request.isEnded()) {
             request.resume();
         }
-    }
-
-    /**
-     * Skips the rest of the body for up to two seconds before closing: a client can lose the response if the connection closes
-     * while it still sends.
-     */
-    private void respondAndClose(RoutingContext context, Problem problem) {
-        HttpServerRequest request = context.request();
-        request.handler(chunk -> {
-        });
-        boolean shared = request.version() == HttpVersion.HTTP_2;
-        if (!shared) {
-            HttpConnection connection = request.connection();
-            request.endHandler(end -> connection.close());
-            request.response().putHeader("Connection", "close")
-                    .endHandler(sent -> context.vertx().setTimer(LINGER_MILLIS, late -> connection.close()));
-        }
         write(request, problem);
-        request.resume();
     }
 
     private void write(HttpServerRequest request, Problem problem) {

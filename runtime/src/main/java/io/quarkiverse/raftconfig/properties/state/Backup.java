@@ -35,6 +35,11 @@ public record Backup(String clusterId, String nodeId, long revision, long takenA
         return new Backup(clusterId, nodeId, revision, takenAtMillis, state.with(formerClusters));
     }
 
+    /** An estimate of the size of its file, without the idempotency keys. */
+    public long sizeBytes() {
+        return state.sizeBytes() + state.history().sizeBytes();
+    }
+
     public byte[] toBytes() {
         List<byte[]> image = image();
         int imageBytes = image.stream().mapToInt(part -> part.length).sum();

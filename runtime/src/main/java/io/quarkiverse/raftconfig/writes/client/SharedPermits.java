@@ -8,9 +8,9 @@ import io.quarkiverse.raftconfig.properties.state.FairShare;
 
 /** Counts something that logins and applications share on one node, by the rule of {@link FairShare}. Thread-safe. */
 public final class SharedPermits {
-    private final int limit;
-    private final Map<String, Integer> held = new HashMap<>();
-    private int used;
+    private final long limit;
+    private final Map<String, Long> held = new HashMap<>();
+    private long used;
 
     /** @param names of the login and of its application. A permit counts for each of them */
     public record Account(Set<String> names, boolean isAdmin) {
@@ -18,22 +18,30 @@ public final class SharedPermits {
         public static final Account ANONYMOUS = new Account(Set.of(""), false);
     }
 
-    public SharedPermits(int limit) {
+    public SharedPermits(long limit) {
         this.limit = limit;
     }
 
-    public synchronized boolean tryAcquire(Account account) {
+    /** Acquires all {@code permits} or none. The rule decides about the last of them. */
+    public synchronized boolean tryAcquire(Account account, long permits) {
+        long before = permits - 1;
         if (!account.names.stream()
-                .allMatch(name -> FairShare.admits(limit, used, held.getOrDefault(name, 0), account.isAdmin))) {
+                .allMatch(name -> FairShare.admits(limit, used + before, held.getOrDefault(name, 0L) + before,
+                        account.isAdmin))) {
             return false;
         }
-        used++;
-        account.names.forEach(name -> held.merge(name, 1, Integer::sum));
+        acquire(account, permits);
         return true;
     }
 
-    public synchronized void release(Account account) {
-        used--;
-        account.names.forEach(name -> held.computeIfPresent(name, (same, count) -> count == 1 ? null : count - 1));
+    /** Whatever the rule says. */
+    public synchronized void acquire(Account account, long permits) {
+        used += permits;
+        account.names.forEach(name -> held.merge(name, permits, Long::sum));
+    }
+
+    public synchronized void release(Account account, long permits) {
+        used -= permits;
+        account.names.forEach(name -> held.computeIfPresent(name, (same, count) -> count == permits ? null : count - permits));
     }
 }

@@ -23,13 +23,13 @@ final class WatchRegistry implements NodeListener {
     synchronized WatchCursor open(ConfigClient client, WatchParameters parameters, SharedPermits.Account account) {
         if (ended) {
             throw new NoLeader("this node is stopping: use another one");
-        } else if (!permits.tryAcquire(account)) {
+        } else if (!permits.tryAcquire(account, 1)) {
             throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, "too many watches are open on this node "
                     + "(at most " + max + ", quarkus.raft-config.limits.watches). Use another node, or retry later");
         }
         WatchCursor watch = new WatchCursor(client, parameters, closed -> {
             if (open.remove(closed)) {
-                permits.release(account);
+                permits.release(account, 1);
             }
         });
         open.add(watch);

@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
-import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.raft.Leadership;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +27,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.StaleReader;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
+import io.quarkiverse.raftconfig.raft.Leadership;
+import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;

@@ -59,6 +59,11 @@ final class ApiDocument {
         }
     }
 
+    /** Such as <code>GET /properties/{name}</code>. */
+    Set<String> operations() {
+        return operations.keySet();
+    }
+
     private Set<String> problemsOf(JsonNode answer) {
         JsonNode described = answer.has("$ref") ? document.at(answer.get("$ref").textValue().substring(1)) : answer;
         return described.path("content").has("application/problem+json")

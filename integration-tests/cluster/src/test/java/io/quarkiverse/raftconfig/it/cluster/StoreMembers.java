@@ -15,7 +15,11 @@ final class StoreMembers {
 
     /** They are not started yet. Ann and Ben may write, and names below {@code limits.} need an approval. */
     static Cluster of(Path directory, int size) {
-        Cluster cluster = Cluster.of(Path.of(ThreeReplicas.required("cluster.store")), directory, LongLimits.JVM, size);
+        return of(directory, size, LongLimits.JVM);
+    }
+
+    static Cluster of(Path directory, int size, List<String> jvmOptions) {
+        Cluster cluster = Cluster.of(Path.of(ThreeReplicas.required("cluster.store")), directory, jvmOptions, size);
         for (Replica member : cluster.replicas()) {
             member.set("quarkus.raft-config.followers.host", "127.0.0.1");
             member.set("quarkus.raft-config.followers.port", String.valueOf(Ports.free()));

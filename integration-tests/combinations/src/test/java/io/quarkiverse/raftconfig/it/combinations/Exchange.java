@@ -30,12 +30,12 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.ext.web.RequestBody;
 import io.vertx.ext.web.RoutingContext;
 
 /** One HTTP request by an administrator, and its response. It calls the route of {@link ApiResource} as Quarkus REST would. */
@@ -179,7 +179,7 @@ final class Exchange {
 
         private UriInfo uri() {
             return standIn(UriInfo.class, (name, arguments) -> switch (name) {
-                case "getQueryParameters" -> query;
+
                 case "getRequestUri" -> URI.create("/raft-config/v1");
                 default -> throw new UnsupportedOperationException(name);
             });
@@ -196,12 +196,19 @@ final class Exchange {
                     endHandlers.add((Handler<?>) arguments[0]);
                     yield endHandlers.size();
                 }
-                case "body" -> standIn(RequestBody.class, (any, none) -> null);
-                case "request" -> standIn(HttpServerRequest.class, (any, none) -> HttpMethod.valueOf(method));
+
+                case "request" -> standIn(HttpServerRequest.class,
+                        (asked, none) -> asked.equals("params") ? parameters() : HttpMethod.valueOf(method));
                 case "response" -> response();
                 case "vertx" -> vertx();
                 default -> throw new UnsupportedOperationException(name);
             });
+        }
+
+        private MultiMap parameters() {
+            MultiMap parameters = MultiMap.caseInsensitiveMultiMap();
+            query.forEach(parameters::add);
+            return parameters;
         }
 
         private HttpServerResponse response() {
@@ -210,7 +217,7 @@ final class Exchange {
                     written.appendBuffer((Buffer) arguments[0]);
                     yield Future.succeededFuture();
                 }
-                case "putHeader", "setChunked", "drainHandler" -> response();
+                case "setStatusCode", "putHeader", "setChunked", "drainHandler" -> response();
                 case "closed", "writeQueueFull" -> false;
                 default -> throw new UnsupportedOperationException(name);
             });

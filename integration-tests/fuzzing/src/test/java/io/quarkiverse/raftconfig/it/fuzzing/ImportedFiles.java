@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.rest.files.FileFormat;
+import io.quarkiverse.raftconfig.rest.files.FileLimits;
 import io.quarkiverse.raftconfig.rest.files.FlagdFile;
 import io.quarkiverse.raftconfig.rest.files.NonConfigFileDetector;
 import io.quarkiverse.raftconfig.rest.http.Json;
@@ -17,7 +19,8 @@ import io.quarkiverse.raftconfig.writes.WriteLimits;
 /** What clients of the HTTP API send. Only this class calls the code of that extension, in the order of an import. */
 record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements Parser {
 
-    private static final long BYTES_MAX = WriteLimits.DEFAULTS.importBytes();
+    private static final LongConsumer ANY_MEMORY = bytes -> {
+    };
 
     static final Parser PROPERTIES = of(FileFormat.PROPERTIES, """
             «# comment NUMBER
@@ -86,8 +89,8 @@ record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements
 
     static final Parser FLAGD = new ImportedFiles(file -> TextDecoder.readFile(file, UTF_8, text -> {
         NonConfigFileDetector.rejectText(text, FileFormat.JSON);
-        return FlagdFile.read(text, text.startsWith("{") ? FileFormat.JSON : FileFormat.YAML, BYTES_MAX)
-                .values(FlagdFile.of(List.of(), name -> false), BYTES_MAX).byName();
+        return FlagdFile.read(text, text.startsWith("{") ? FileFormat.JSON : FileFormat.YAML, limits())
+                .values(FlagdFile.of(List.of(), name -> false, ANY_MEMORY), limits()).byName();
     }), List.of("""
             {"$evaluators": {"staff": {"in": [{"var": "id"}, [«NUMBER, »"TEXT"]]}}, "metadata": {"team": "a"}, "flags": {
               «"fNUMBER": {"state": "ENABLED", "variants": {"on": true}, "targeting": {"if": [{"$ref": "staff"}, "on"]}},
@@ -108,12 +111,16 @@ record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements
         return new ImportedFiles(file -> TextDecoder.readFile(file, UTF_8, text -> {
             // A request that names its format skips this check.
             unlessRejected(() -> format.rejectOthers(text));
-            FlagdFile.reject(text, format, BYTES_MAX);
+            FlagdFile.reject(text, format, limits());
             NonConfigFileDetector.rejectText(text, format);
-            var values = format.read(text, BYTES_MAX).byName();
+            var values = format.read(text, limits()).byName();
             NonConfigFileDetector.rejectValues(values, text, format, true);
             return values;
         }), List.of(templates));
+    }
+
+    private static FileLimits limits() {
+        return new FileLimits(WriteLimits.DEFAULTS.importBytes(), ANY_MEMORY);
     }
 
     private static void unlessRejected(Runnable reading) {

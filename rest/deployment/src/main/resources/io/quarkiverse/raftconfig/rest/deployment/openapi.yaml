@@ -83,6 +83,7 @@ paths:
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
         '410': {$ref: '#/components/responses/RaftConfigRevisionCompacted'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -422,6 +423,7 @@ paths:
         '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -492,6 +494,7 @@ paths:
         '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -581,6 +584,7 @@ paths:
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
         '409': {$ref: '#/components/responses/RaftConfigConflict'}
         '412': {$ref: '#/components/responses/RaftConfigRevisionMismatch'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '422': {$ref: '#/components/responses/RaftConfigRefused'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
@@ -619,6 +623,7 @@ paths:
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -665,6 +670,7 @@ paths:
         '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -703,6 +709,7 @@ paths:
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
         '410': {$ref: '#/components/responses/RaftConfigRevisionCompacted'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -745,6 +752,7 @@ paths:
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
         '410': {$ref: '#/components/responses/RaftConfigRevisionCompacted'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -914,6 +922,7 @@ paths:
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
         '410': {$ref: '#/components/responses/RaftConfigRevisionCompacted'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -1098,6 +1107,7 @@ paths:
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -1123,6 +1133,7 @@ paths:
         '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -1147,6 +1158,7 @@ paths:
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -1173,6 +1185,7 @@ paths:
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -1197,6 +1210,7 @@ paths:
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -1223,6 +1237,7 @@ paths:
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -1443,6 +1458,7 @@ paths:
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
         '409': {$ref: '#/components/responses/RaftConfigConflict'}
         '412': {$ref: '#/components/responses/RaftConfigRevisionMismatch'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
         '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
@@ -2637,7 +2653,9 @@ components:
       content:
         application/problem+json: {schema: {$ref: '#/components/schemas/RaftConfigProblem'}}
     RaftConfigTooLarge:
-      description: '`too-large`: a name, a value, the write or its body exceeds a limit. Nothing was changed.'
+      description: >-
+        `too-large`: a name, a value, the write or its body exceeds a limit, or the request needs more memory than this node
+        has. Nothing was changed.
       headers:
         Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
         Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
@@ -2673,8 +2691,8 @@ components:
         application/problem+json: {schema: {$ref: '#/components/schemas/RaftConfigProblem'}}
     RaftConfigTooManyRequests:
       description: >-
-        `too-many-requests`: too many requests, watches or idempotency keys; or other writes prevented an import with `If-Match: *`
-        until its timeout. Nothing was changed.
+        `too-many-requests`: too many requests, watches or idempotency keys; other large requests use the memory of this node; or
+        other writes prevented an import with `If-Match: *` until its timeout. Nothing was changed.
       headers:
         Retry-After: {$ref: '#/components/headers/RaftConfigRetryAfter'}
         Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}

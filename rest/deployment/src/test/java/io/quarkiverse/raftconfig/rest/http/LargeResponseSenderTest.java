@@ -10,8 +10,13 @@ import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.nullValue;
 
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -20,9 +25,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkus.test.QuarkusUnitTest;
+import io.restassured.RestAssured;
 import io.restassured.response.Response;
 
-/** Only a few large responses are sent at a time, because each of them needs memory until the client has read it. */
+/** Large requests and responses share the memory of a node. A response keeps its part until the client has read it. */
 @Tag("applications")
 class LargeResponseSenderTest {
     private static final String V1 = "/raft-config/v1";
@@ -31,7 +37,7 @@ class LargeResponseSenderTest {
 
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(LargeChange.class, SlowReader.class));
+            .withApplicationRoot(jar -> jar.addClasses(LargeChange.class, SlowReader.class, SmallHeap.class));
 
     /** More than the buffers of two connections. */
     @BeforeEach
@@ -42,29 +48,39 @@ class LargeResponseSenderTest {
     }
 
     @Test
-    void onlyTwoLargeResponsesAreSentAtATime() throws IOException {
+    void largeRequestsGet429WhileOthersUseTheMemory() throws IOException {
         // given two clients that do not read their responses
         try (SlowReader first = new SlowReader(); SlowReader second = new SlowReader()) {
-            first.ask("backup");
-            second.ask("export");
+            first.ask("export");
+            second.ask("backup");
 
             // when others request a large response, then they get 429
             for (String path : List.of("/backup", "/export", "/diff?from=0")) {
                 given().get(V1 + path).then().statusCode(429).contentType("application/problem+json")
                         .header("Retry-After", "1").body("type", equalTo("urn:raft-config:problem:too-many-requests"));
             }
+            // and so does a large import, before its body is read
+            try (Socket socket = new Socket("localhost", RestAssured.port)) {
+                socket.getOutputStream()
+                        .write(("POST " + V1 + "/import HTTP/1.1\r\nHost: localhost\r\nContent-Length: 8000000\r\n\r\na=")
+                                .getBytes(StandardCharsets.US_ASCII));
+                assertThat(socket.getInputStream().readAllBytes()).asString(StandardCharsets.UTF_8).startsWith("HTTP/1.1 429 ")
+                        .contains("Retry-After: 1");
+            }
+
             // and small responses still work
-            given().queryParam("from", CHANGES - 1).get(V1 + "/diff").then().statusCode(200)
-                    .body("changes", hasSize(LargeChange.PROPERTIES));
+            given().get(LIST + "/large.a.0").then().statusCode(200);
         }
 
         // when the two disconnect, then large responses work again
+        await().atMost(ONE_MINUTE).until(() -> given().head(V1 + "/export").statusCode() == 200);
         for (int i = 0; i < 4; i++) {
             await().atMost(ONE_MINUTE).until(() -> given().head(V1 + "/backup").statusCode() == 200);
             Response backup = given().get(V1 + "/backup");
             backup.then().statusCode(200).header("ETag", "\"" + CHANGES + "\"");
             assertThat(Backup.read(backup.asByteArray()).state().properties()).hasSize(CHANGES * LargeChange.PROPERTIES);
         }
+        await().atMost(ONE_MINUTE).until(() -> given().head(V1 + "/diff?from=0").statusCode() == 200);
         given().queryParam("from", 0).get(V1 + "/diff").then().statusCode(200)
                 .body("changes", hasSize(CHANGES * LargeChange.PROPERTIES));
     }
@@ -81,5 +97,14 @@ class LargeResponseSenderTest {
         page.then().statusCode(200).header("Link", nullValue());
         names.addAll(page.path("properties.name"));
         assertThat(names).hasSize(CHANGES * LargeChange.PROPERTIES).doesNotHaveDuplicates().isSorted();
+    }
+
+    /** An export of the store needs more than half of its budget. */
+    static class SmallHeap {
+        @Produces
+        @Singleton
+        MemoryBudget budget() {
+            return new MemoryBudget(160 << 20);
+        }
     }
 }

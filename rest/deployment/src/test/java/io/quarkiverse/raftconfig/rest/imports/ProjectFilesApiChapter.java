@@ -212,8 +212,13 @@ public class ProjectFilesApiChapter {
     }
 
     @Test
-    void aLongLineOfYamlIsRejectedAtOnce() {
-        take("yaml", "x".repeat(2 << 20) + ": 1").statusCode(413).body("detail", containsString("line"));
+    void aNameThatIsTooLongIsRejectedOrSkipped() {
+        String file = "shop.town=Ulm\na" + "[0]".repeat(20_000) + "=1";
+
+        take("properties", file).statusCode(400).body("violations.code", contains("name-too-long"));
+
+        Imports.file("properties", file).post(Imports.IMPORT + "?skip=refused").then().statusCode(200)
+                .body("changes.name", contains("shop.town")).body("skipped.code", contains("name-too-long"));
     }
 
     @Test

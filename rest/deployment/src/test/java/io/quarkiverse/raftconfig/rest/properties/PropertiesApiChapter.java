@@ -26,6 +26,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 
@@ -273,6 +275,22 @@ public class PropertiesApiChapter {
         }
         problem(patch(many.append('}').toString()).patch(LIST).then(), 413, "too-large");
         given().delete(ONE, "large.a");
+    }
+
+    @Test
+    void aPatchIsNotReadBeyondTheFirstNameThatIsTooMany() {
+        String invalidLater = IntStream.rangeClosed(0, 128).mapToObj(i -> "\"large." + i + "\": \"1\"")
+                .collect(Collectors.joining(", ", "{", ", not JSON"));
+
+        problem(patch(invalidLater).patch(LIST).then(), 413, "too-large").body("detail",
+                containsString("limits.transaction-operations"));
+    }
+
+    @Test
+    void aSemicolonIsAPartOfAParameter() {
+        text("1").urlEncodingEnabled(false).put(LIST + "/semicolon?comment=a;dryRun%3Dtrue").then().statusCode(201)
+                .body("comment", equalTo("a;dryRun=true"));
+        given().delete(ONE, "semicolon");
     }
 
     @Test

@@ -108,9 +108,9 @@ public class TransactionsApiChapter {
     /** The number of reported violations is limited. Otherwise a response could be much larger than the request. */
     @Test
     void onlyTheFirstViolationsAreReported() {
-        String zeros = "[0" + ",0".repeat(100_000) + "]";
+        String zeros = "[0" + ",0".repeat(50) + "]";
         problem(transact("{\"success\": " + zeros + "}"), 400, "invalid-request").body("violations", hasSize(20));
-        problem(given().contentType("application/merge-patch+json").body("{\"a\": " + zeros + IntStream.range(0, 1000)
+        problem(given().contentType("application/merge-patch+json").body("{\"a\": " + zeros + IntStream.range(0, 50)
                 .mapToObj(i -> ", \"b" + i + "\": 0").collect(Collectors.joining()) + "}").patch(V1 + "/properties"), 400,
                 "invalid-request").body("violations", hasSize(20));
     }

@@ -3,6 +3,8 @@ package io.quarkiverse.raftconfig.rest.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 import jakarta.enterprise.inject.Produces;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.rest.http.LargeChange;
+import io.quarkiverse.raftconfig.rest.http.MemoryBudget;
 import io.quarkiverse.raftconfig.rest.http.SlowReader;
 import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkus.test.QuarkusUnitTest;
@@ -50,7 +53,7 @@ class StuckReaderTest {
 
     @Test
     void closesAStuckBackup() throws IOException {
-        // given a store that is larger than the buffers of connections, and the maximum number of backups in progress
+        // given a store that is larger than the buffers of connections, and backups that use up the memory for large requests
         for (int i = 0; i < 12; i++) {
             LargeChange.below("backup." + i + ".");
         }
@@ -65,14 +68,32 @@ class StuckReaderTest {
         }
     }
 
+    @Test
+    void closesAStuckUpload() throws IOException {
+        try (Socket socket = new Socket("localhost", RestAssured.port)) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream()
+                    .write("POST /raft-config/v1/import HTTP/1.1\r\nHost: localhost\r\nContent-Length: 1000000\r\n\r\na="
+                            .getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
     private static int statusOfAnother() {
         try (EventReader reader = EventReader.open("")) {
             return reader.response().statusCode();
         }
     }
 
-    /** Shorter than in production. */
+    /** Shorter and smaller than in production. */
     static class Times {
+        @Produces
+        @Singleton
+        MemoryBudget budget() {
+            return new MemoryBudget(160 << 20);
+        }
+
         @Produces
         @Singleton
         StreamIntervals intervals() {

@@ -46,7 +46,11 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
 
     /** The caller that {@code RequestFilter} has attached; without it, one without rights. */
     public static Caller of(ApiCall call) {
-        Caller caller = call.context().get(KEY);
+        return of(call.context());
+    }
+
+    public static Caller of(RoutingContext request) {
+        Caller caller = request.get(KEY);
         return caller == null ? new Caller("", Rights.NONE, null) : caller;
     }
 
@@ -76,6 +80,11 @@ public record Caller(String name, Rights rights, @Nullable SecurityIdentity iden
         // An administrator must get through when the application has used up its share.
         return new SharedPermits.Account(isAdmin || applications.size() != 1 ? Set.of(name)
                 : Set.copyOf(List.of(name, ParsedName.withProfile(applications.iterator().next(), ""))), isAdmin);
+    }
+
+    /** As {@link #accountFor}, for a request whose names are not known yet. */
+    public SharedPermits.Account account() {
+        return accountFor("");
     }
 
     /** Requires a right for at least one name. */

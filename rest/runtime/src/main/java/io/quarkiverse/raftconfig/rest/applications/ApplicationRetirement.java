@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
@@ -82,8 +83,9 @@ public record ApplicationRetirement(Node node, ConfigClient client, WriteRespons
         Transaction transaction = new Transaction(request.caller().name(),
                 request.commentOrDefault(request.comment(), "Retirement of " + application), null, List.of())
                 .expecting(state.revision()).withExpectedPrefix(prefix);
+        request.memory().add(MemoryEstimates.ofWritten(state.table().after(prefix, null)));
         Write write = request.write(new RetirementWrite(application), transaction).with(Write.Option.AFTER_READ);
-        return client.write(write).flatMap(written -> {
+        return client.write(write).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(written -> {
             ObjectNode view = view(application, state, request);
             long revision = written.applied().revision();
             return written.proposal() != null ? writeResponses.proposed(request, written, view)

@@ -24,7 +24,7 @@ public final class HttpInternals {
     private HttpInternals() {
     }
 
-    /** Gives {@code body}, which was read before, to later handlers of the request. */
+    /** Later handlers of the request get {@code body}, and don't read from the connection. */
     public static void setBody(RoutingContext request, Buffer body) {
         ((RoutingContextInternal) request).setBody(body);
     }

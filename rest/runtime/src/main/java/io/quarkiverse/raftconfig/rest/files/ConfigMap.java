@@ -18,6 +18,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
 /** Finds the properties in a ConfigMap of Kubernetes. Each entry of its data is a property, or a whole file. */
@@ -98,7 +99,8 @@ final class ConfigMap {
         }
         String profile = isEnv ? null : file.group(1);
         FileFormat format = isEnv ? FileFormat.ENV : FileFormat.of(file.group(2).equals("yml") ? "yaml" : file.group(2));
-        FileValueCollector fileValues = values.ofSameSize();
+        values.limits().claim(MemoryEstimates.ofText(text));
+        FileValueCollector fileValues = values.forPart();
         format.read(text, fileValues);
         values.addNotesOf(fileValues);
         fileValues.byName()

@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 final class EnvFile {
     private static final String BLANKS = "\\h*+";
     private static final Pattern IGNORED = Pattern.compile(BLANKS + "(?:#[^\n]*+)?(?:\n|\\z)");
+    private static final Pattern IGNORED_LINES = Pattern.compile("(?:" + IGNORED.pattern() + ")++");
     /** The lookahead keeps the blanks before a comment, which tell it from a value that begins with {@code #}. */
     private static final Pattern NAME = Pattern
             .compile(BLANKS + "(?:export\\h++)?([^\\s=#]++)" + BLANKS + "=(?:\\h++(?!#))?");
@@ -26,7 +27,8 @@ final class EnvFile {
     private static final Pattern UNQUOTED = Pattern.compile("(?![\"'\u201c\u201e\u2018])((?:\\h*+(?<!\\h(?=#))[^\\h\n]++)*+)");
     /** After an unquoted value. A shell would set it too. */
     private static final Pattern SECOND_VARIABLE = Pattern.compile("(?![\"'])\\S*+\\h++(?:export\\h++)?\\w++=");
-    private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt\"\\\\$])");
+    private static final String ESCAPES = "nrt\"\\$";
+    private static final String ESCAPED = "\n\r\t\"\\$";
 
     private final String text;
     private int position;
@@ -38,7 +40,7 @@ final class EnvFile {
     static void read(String text, FileValueCollector values) {
         EnvFile file = new EnvFile(text);
         while (file.position < file.text.length()) {
-            if (file.take(IGNORED) == null) {
+            if (file.take(IGNORED_LINES) == null) {
                 file.readVariable(values);
             }
         }
@@ -46,6 +48,7 @@ final class EnvFile {
     }
 
     private void readVariable(FileValueCollector values) {
+        values.limits().countVisit(0);
         int start = position;
         MatchResult name = take(NAME);
         if (name == null) {
@@ -66,15 +69,22 @@ final class EnvFile {
     private @Nullable String value() {
         MatchResult quoted = take(DOUBLE_QUOTED);
         if (quoted != null) {
-            return ESCAPE.matcher(quoted.group(1)).replaceAll(it -> switch (it.group(1)) {
-                case "n" -> "\n";
-                case "r" -> "\r";
-                case "t" -> "\t";
-                default -> Matcher.quoteReplacement(it.group(1));
-            });
+            return unescape(quoted.group(1));
         }
         MatchResult literal = take(text.startsWith("'", position) ? SINGLE_QUOTED : UNQUOTED);
         return literal == null ? null : literal.group(1);
+    }
+
+    /** A backslash before any other character stays. */
+    private static String unescape(String written) {
+        StringBuilder value = new StringBuilder(written.length());
+        int at = 0;
+        while (at < written.length()) {
+            int escape = written.charAt(at) == '\\' ? ESCAPES.indexOf(written.charAt(at + 1)) : -1;
+            value.append(escape < 0 ? written.charAt(at) : ESCAPED.charAt(escape));
+            at += escape < 0 ? 1 : 2;
+        }
+        return value.toString();
     }
 
     /** Moves on if {@code pattern} matches here. Returns null otherwise. */

@@ -9,6 +9,7 @@ import jakarta.ws.rs.core.MediaType;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 
 /**
  * The formats of exports and imports. YAML and {@code .properties} files are read as Quarkus reads them. Error messages never
@@ -54,12 +55,9 @@ public enum FileFormat {
         }
     }
 
-    /**
-     * @param bytesMax of all names and values
-     * @throws Problem if the text is not valid in this format, or too large
-     */
-    public FileValueCollector read(String text, long bytesMax) {
-        FileValueCollector values = new FileValueCollector(bytesMax);
+    /** @throws Problem if the text is not valid in this format, or too large */
+    public FileValueCollector read(String text, FileLimits limits) {
+        FileValueCollector values = new FileValueCollector(limits);
         read(text, values);
         return values;
     }
@@ -71,6 +69,12 @@ public enum FileFormat {
             case YAML -> YamlFile.read(text, values);
             case ENV -> EnvFile.read(text, values);
         }
+    }
+
+    /** The heap that {@link #write} needs for {@code property}. */
+    public long memoryBytes(Property property) {
+        long levels = this == YAML ? property.name().chars().filter(it -> it == '.').count() + 1 : 0;
+        return MemoryEstimates.ofShown(property.name(), property.value()) + levels * MemoryEstimates.EXPORTED_LEVEL;
     }
 
     /** @param secret whether to leave out the value of a name */

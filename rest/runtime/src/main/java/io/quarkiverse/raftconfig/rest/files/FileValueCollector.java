@@ -15,8 +15,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
 /**
  * Collects the values of a file by name while it is read, up to the limits of an import. These count the resulting names and
@@ -27,8 +31,9 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 public final class FileValueCollector {
     /** Has an underscore, or no small letter. */
     private static final Pattern VARIABLE = Pattern.compile("(?=.*_)\\w+|[A-Z][A-Z0-9]*");
-    /** The minimum size that a name or value counts for, because it needs more memory than its text. */
-    private static final int EACH_BYTES = 32;
+
+    /** A list of ConfigMaps has files. One of these may be a ConfigMap again, with files of its own. */
+    private static final int PARTS_DEPTH_MAX = 3;
 
     private final NavigableMap<String, @Nullable String> byName = new TreeMap<>();
     private final NavigableMap<String, @Nullable String> ofSeveralProfiles = new TreeMap<>();
@@ -36,48 +41,60 @@ public final class FileValueCollector {
     private final Map<String, @Nullable String> document = new LinkedHashMap<>();
     private final SpringDocuments spring = new SpringDocuments();
     private final Set<String> variables = new TreeSet<>();
-    private final List<CodedReason> otherObjects = new ArrayList<>();
-    private final long charactersMax;
+    private final List<CodedViolation> leftOut = new ArrayList<>();
+    private final FileLimits limits;
+    private final int depth;
     private long charactersOfDocument;
     private long characters;
-    private long visited;
+
     private boolean emptyOnPurpose;
     private boolean hasDocumentForAll;
 
-    /** @param bytesMax the limit of an import; each character counts as one byte */
-    FileValueCollector(long bytesMax) {
-        this.charactersMax = bytesMax;
+    FileValueCollector(FileLimits limits) {
+        this(limits, 0);
     }
 
-    /** For a file within this file. */
-    FileValueCollector ofSameSize() {
-        return new FileValueCollector(charactersMax);
+    private FileValueCollector(FileLimits limits, int depth) {
+        this.limits = limits;
+        this.depth = depth;
     }
 
-    /** Counts a name or value that is read, even if it is not added. Rejects the file if it has too many. */
-    void count() {
-        requireRoomFor(++visited);
-    }
-
-    /** @throws Problem if a file may not have so many names and values */
-    void requireRoomFor(long namesAndValues) {
-        if (namesAndValues > charactersMax / EACH_BYTES) {
-            throw Problem.tooLarge("The file has more than " + charactersMax / EACH_BYTES
-                    + " names and values. Split it, or raise quarkus.raft-config.limits.import-size: it allows one per "
-                    + EACH_BYTES + " bytes");
+    /** For a ConfigMap or a file within this file. */
+    FileValueCollector forPart() {
+        if (depth == PARTS_DEPTH_MAX) {
+            throw Problem.invalid("body", "has ConfigMaps within each other. Import the innermost one");
         }
+        return new FileValueCollector(limits, depth + 1);
+    }
+
+    FileLimits limits() {
+        return limits;
     }
 
     /** @param value null for a name without a value */
     void add(String name, @Nullable String value) {
         charactersOfDocument += length(name, value);
-        requireRoomForCharacters(characters + charactersOfDocument);
+        limits.requireRoomForCharacters(characters + charactersOfDocument);
+        limits.countText(name.length());
+        if (leavesOutLongName(name)) {
+            return;
+        }
+        limits.claim(MemoryEstimates.NODE + name.length());
         if (value != null) {
             // The order decides between names with several profiles.
             document.remove(name);
         }
         document.putIfAbsent(name, value);
-        requireRoomFor(2L * document.size());
+        limits.requireRoomFor(2L * document.size());
+    }
+
+    /** Nothing else may look at such a name, because the work for its parts grows with the square of its length. */
+    private boolean leavesOutLongName(String name) {
+        boolean isLong = name.length() > PropertyName.BYTES_MAX;
+        if (isLong) {
+            leaveOut(ReasonCode.NAME_TOO_LONG.of(PropertyName.BYTES_MAX).at(RequestChecks.printable(name)));
+        }
+        return isLong;
     }
 
     /** Notes that {@code name} comes from a place where it may be the name of an environment variable. */
@@ -92,29 +109,34 @@ public final class FileValueCollector {
         return Collections.unmodifiableSet(variables);
     }
 
-    void addOtherObject(CodedReason reason) {
-        otherObjects.add(reason);
+    void leaveOut(CodedViolation part) {
+        limits.claim(MemoryEstimates.ofWritten(part.name(), part.message()));
+        leftOut.add(part);
     }
 
-    /** The objects of Kubernetes that were left out, because they have no properties. */
-    public List<CodedReason> otherObjects() {
-        return List.copyOf(otherObjects);
+    /** The names that are too long, and the objects of Kubernetes that have no properties. */
+    public List<CodedViolation> leftOut() {
+        return Collections.unmodifiableList(leftOut);
     }
 
     /** Takes over what was found in a part of this file, besides its values. */
     void addNotesOf(FileValueCollector part) {
         variables.addAll(part.variables);
-        otherObjects.addAll(part.otherObjects);
+        leftOut.addAll(part.leftOut);
     }
 
     /** Values count only after this. */
     void endDocument() {
-        hasDocumentForAll |= spring.read(document, this::keep, byName::remove);
+        limits.countDocument();
+        hasDocumentForAll |= spring.read(document, this::keep, byName::remove, limits);
         document.clear();
         charactersOfDocument = 0;
     }
 
     private void keep(String name, @Nullable String value) {
+        if (leavesOutLongName(name)) {
+            return;
+        }
         ParsedName parsed = ParsedName.of(name);
         String profiles = parsed.profile();
         if (profiles == null || !profiles.contains(",")) {
@@ -130,24 +152,22 @@ public final class FileValueCollector {
 
     private void put(SortedMap<String, @Nullable String> values, String name, @Nullable String value) {
         characters += length(name, value);
-        requireRoomForCharacters(characters);
+        limits.requireRoomForCharacters(characters);
+        if (depth == 0) {
+            limits.claim(MemoryEstimates.ofWritten(name, value));
+        } else {
+            limits.countVisit(name.length());
+        }
         if (value == null) {
             values.putIfAbsent(name, null);
         } else {
             values.put(name, value);
         }
-        requireRoomFor(2L * (byName.size() + ofSeveralProfiles.size()));
+        limits.requireRoomFor(2L * (byName.size() + ofSeveralProfiles.size()));
     }
 
     private static int length(String name, @Nullable String value) {
         return name.length() + (value == null ? 0 : value.length());
-    }
-
-    void requireRoomForCharacters(long count) {
-        if (count > charactersMax) {
-            throw Problem.tooLarge("The names and values in the file have more than " + charactersMax
-                    + " bytes. Split the file, or raise quarkus.raft-config.limits.import-size");
-        }
     }
 
     /** Whether all values are from documents of Spring for some profiles. */

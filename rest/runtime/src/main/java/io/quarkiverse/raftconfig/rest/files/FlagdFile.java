@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -38,22 +39,27 @@ public final class FlagdFile {
     /** By key, the properties from which this file was made. */
     private final Map<String, Property> origins = new HashMap<>();
 
+    /** By the name and the rule of an evaluator in a flag, its name in this file. */
+    private final Map<List<String>, String> evaluatorNames = new HashMap<>();
+    /** By the name of an evaluator in a flag, the last number that was added to it. */
+    private final Map<String, Integer> evaluatorNumbers = new HashMap<>();
+
     private FlagdFile(ObjectNode root) {
         this.root = root;
     }
 
     /** @param format that the request has named; with {@code PROPERTIES}, the text decides */
-    public static FlagdFile read(String text, FileFormat format, long bytesMax) {
+    public static FlagdFile read(String text, FileFormat format, FileLimits limits) {
         boolean isJson = format == FileFormat.JSON || (format == FileFormat.PROPERTIES && text.stripLeading().startsWith("{"));
-        return new FlagdFile(JsonTree.read(text, isJson, bytesMax));
+        return new FlagdFile(JsonTree.read(text, isJson, limits));
     }
 
     /** For a request that does not name this format. */
-    public static void reject(String text, FileFormat format, long bytesMax) {
+    public static void reject(String text, FileFormat format, FileLimits limits) {
         boolean isOne;
         try {
             isOne = text.contains("variants") && text.contains("ABLED")
-                    && read(text, format, bytesMax).root.path("flags").valueStream().anyMatch(FlagdFile::isFlag);
+                    && read(text, format, limits.again()).root.path("flags").valueStream().anyMatch(FlagdFile::isFlag);
         } catch (Problem e) {
             // The reader of the named format reports what is wrong.
             return;
@@ -73,14 +79,14 @@ public final class FlagdFile {
      *
      * @param stored the export of the store
      */
-    public FileValueCollector values(FlagdFile stored, long bytesMax) {
+    public FileValueCollector values(FlagdFile stored, FileLimits limits) {
         if (!root.path("flags").isContainerNode()
                 || !root.propertyStream().allMatch(it -> FIELDS.contains(it.getKey()) || it.getKey().startsWith("x-"))) {
             throw Problem.invalid("body",
                     "is not a flagd file. It must have flags, and can have " + EVALUATORS + ", " + METADATA
                             + " and keys that begin with x-");
         }
-        FileValueCollector values = new FileValueCollector(bytesMax);
+        FileValueCollector values = new FileValueCollector(limits);
         flags().properties().forEach(entry -> {
             Property origin = stored.origins.get(entry.getKey());
             ObjectNode flag = whole(entry.getKey(), entry.getValue());
@@ -145,13 +151,14 @@ public final class FlagdFile {
      *
      * @param properties below {@link FeatureFlags#PREFIX}, without profiles
      * @param secret true for the names of secrets
+     * @param memory as in {@link FileLimits}
      */
-    public static FlagdFile of(Collection<Property> properties, Predicate<String> secret) {
+    public static FlagdFile of(Collection<Property> properties, Predicate<String> secret, LongConsumer memory) {
         FlagdFile file = new FlagdFile(Json.object().put("$schema", "https://flagd.dev/schema/v0/flags.json"));
         file.root.putObject("flags");
         List<String> leftOut = new ArrayList<>();
         for (Property property : properties) {
-            ObjectNode flag = secret.test(property.name()) ? null : asFlag(property.value());
+            ObjectNode flag = secret.test(property.name()) ? null : asFlag(property.value(), memory);
             if (flag == null || file.origins.put(FeatureFlags.keyOf(property.name()), property) != null) {
                 leftOut.add(property.name());
             }
@@ -167,12 +174,12 @@ public final class FlagdFile {
     }
 
     /** Null if {@code value} is not a flag. */
-    private static @Nullable ObjectNode asFlag(String value) {
+    private static @Nullable ObjectNode asFlag(String value, LongConsumer memory) {
         Boolean isOn = FeatureFlags.isOn(value);
         Integer share = FeatureFlags.share(value);
         if (isOn == null && share == null) {
             try {
-                ObjectNode flag = JsonTree.read(value, true, Integer.MAX_VALUE);
+                ObjectNode flag = JsonTree.read(value, true, new FileLimits(Integer.MAX_VALUE, memory));
                 return isFlag(flag) ? flag : null;
             } catch (Problem e) {
                 return null;
@@ -195,19 +202,27 @@ public final class FlagdFile {
     private ObjectNode withSharedEvaluators(ObjectNode flag) {
         JsonNode own = flag.path(EVALUATORS);
         flag.remove(EVALUATORS);
+        Map<String, String> renamed = new HashMap<>();
         for (JsonNode reference : flag.path("targeting").findParents(REFERENCE)) {
             String name = reference.path(REFERENCE).asText();
             if (own.has(name)) {
-                ObjectNode shared = objectIn(root, EVALUATORS);
-                String free = name;
-                for (int i = 2; shared.has(free) && !shared.get(free).equals(own.get(name)); i++) {
-                    free = name + "-" + i;
-                }
-                shared.set(free, own.get(name));
-                ((ObjectNode) reference).put(REFERENCE, free);
+                ((ObjectNode) reference).put(REFERENCE, renamed.computeIfAbsent(name, first -> share(name, own.get(name))));
             }
         }
         return flag;
+    }
+
+    /** Returns the name of the evaluator in this file. */
+    private String share(String name, JsonNode rule) {
+        return evaluatorNames.computeIfAbsent(List.of(name, rule.toString()), first -> {
+            ObjectNode shared = objectIn(root, EVALUATORS);
+            String free = name;
+            while (shared.has(free) && !shared.get(free).equals(rule)) {
+                free = name + "-" + (evaluatorNumbers.merge(name, 1, Integer::sum) + 1);
+            }
+            shared.set(free, rule);
+            return free;
+        });
     }
 
     public String write(FileFormat format) {

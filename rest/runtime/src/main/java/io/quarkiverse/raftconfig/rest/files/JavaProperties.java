@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Properties;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +23,19 @@ final class JavaProperties {
     private JavaProperties() {
     }
 
-    /** A key with a colon and no value, followed by an indented line. */
-    private static final Pattern YAML = Pattern
-            .compile("(?m)^[^#!\\s=:][^=:\r\n]*:[ \t]*\\R(?:[ \t]*(?:#.*)?\\R)*[ \t]+[^#\\s]");
-    private static final Pattern EXPORT = Pattern.compile("(?m)^[ \t]*export[ \t]+\\w+=");
+    /**
+     * The beginning of a line. {@code ^} would also match after separators of Unicode, which are text in this format. A search
+     * would then begin again at each of them.
+     */
+    static final String LINE = "(?<![^\r\n])";
+    /** A key with a colon and no value, followed by an indented line. A possessive loop needs no stack for its rounds. */
+    private static final Pattern YAML = Pattern.compile(
+            LINE + "[^#!\\s=:][^=:\r\n]*+:[ \t]*+[\r\n](?:[ \t]*+(?:#[^\r\n]*+)?+[\r\n])*+[ \t]++[^#\\s]");
+
+    private static final Pattern EXPORT = Pattern.compile(LINE + "[ \t]*+export[ \t]++\\w++=");
+
     /** Indented {@code .properties} files use equals signs. */
-    private static final Pattern EQUALS_SIGN = Pattern.compile("(?m)^[ \t]*[^#!\\s=:]+[ \t]*=");
+    private static final Pattern EQUALS_SIGN = Pattern.compile(LINE + "[ \t]*+[^#!\\s=:]++[ \t]*+=");
 
     /** {@link Properties} does not escape them. A terminal would obey them, and an import takes NUL for a sign of UTF-16. */
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}&&[^\n]]");
@@ -40,7 +48,7 @@ final class JavaProperties {
     private static final Pattern HIDDEN = Pattern.compile("(?m)^# (\\S{1," + PropertyName.BYTES_MAX + "})" + NOT_SHOWN + "$");
 
     static void rejectYaml(String text) {
-        if (YAML.matcher(text).find() && !EQUALS_SIGN.matcher(text).find()) {
+        if (!EQUALS_SIGN.matcher(text).find() && YAML.matcher(text).find()) {
             throw Problem.invalid("body",
                     ReasonCode.FILE_LOOKS_LIKE_YAML.of());
         }
@@ -48,17 +56,25 @@ final class JavaProperties {
 
     /** Otherwise all such lines would be one property {@code export}, with a name and perhaps a password as its value. */
     static void rejectEnv(String text) {
-        if (EXPORT.matcher(text).find()) {
+        if (text.contains("export") && EXPORT.matcher(text).find()) {
             throw Problem.invalid("body", ReasonCode.FILE_LOOKS_LIKE_ENV.of());
         }
     }
 
     static void read(String text, FileValueCollector values) {
-        DOCUMENT.splitAsStream(text).forEach(document -> {
+        // A plain search is many times faster than that for a pattern, and most files have neither text.
+        (text.contains("---") ? DOCUMENT.splitAsStream(text) : Stream.of(text)).forEach(document -> {
             readDocument(document, values);
-            HIDDEN.matcher(document).results().forEach(it -> values.add(it.group(1), null));
+            if (document.contains(NOT_SHOWN)) {
+                HIDDEN.matcher(document).results().forEach(it -> add(it.group(1), null, values));
+            }
             values.endDocument();
         });
+    }
+
+    private static void add(String name, @Nullable String value, FileValueCollector values) {
+        values.limits().countVisit(0);
+        values.add(name, value);
     }
 
     private static void readDocument(String text, FileValueCollector values) {
@@ -67,7 +83,7 @@ final class JavaProperties {
 
             @Override
             public synchronized @Nullable Object put(Object name, Object value) {
-                values.add((String) name, DollarEscapes.unescape((String) value));
+                add((String) name, DollarEscapes.unescape((String) value), values);
                 return null;
             }
         };

@@ -27,23 +27,22 @@ import io.quarkiverse.raftconfig.rest.http.Json;
  * Reads and writes JSON files. Dollars are not escaped, because Quarkus does not read such files. Numbers are kept as written.
  */
 final class JsonFile {
-    private final FileValueCollector values;
-    private long nodes;
+    private final FileLimits limits;
 
-    private JsonFile(FileValueCollector values) {
-        this.values = values;
+    private JsonFile(FileLimits limits) {
+        this.limits = limits;
     }
 
     static void read(String text, FileValueCollector values) {
-        new TreeReader(values, UnaryOperator.identity()).read(parse(text, values));
+        new TreeReader(values, UnaryOperator.identity()).read(parse(text, values.limits()));
     }
 
-    static Node parse(String text, FileValueCollector limits) {
+    static Node parse(String text, FileLimits limits) {
         return Json.readObject(text, new JsonFile(limits)::node);
     }
 
     private Node node(JsonParser parser) throws IOException {
-        values.requireRoomFor(++nodes);
+        limits.countNode();
         JsonToken token = parser.currentToken();
         if (token == JsonToken.START_OBJECT) {
             List<NodeTuple> members = new ArrayList<>();

@@ -28,6 +28,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
@@ -41,16 +42,15 @@ final class JsonTree {
     private static final List<Tag> TEXTS = List.of(Tag.STR, Tag.BOOL, Tag.TIMESTAMP);
 
     /** Aliases can make a small file very large. */
-    private final FileValueCollector limits;
+    private final FileLimits limits;
     private long characters;
 
-    private JsonTree(FileValueCollector limits) {
+    private JsonTree(FileLimits limits) {
         this.limits = limits;
     }
 
     /** @throws Problem if {@code text} is not one object, or is too large */
-    static ObjectNode read(String text, boolean isJson, long bytesMax) {
-        FileValueCollector limits = new FileValueCollector(bytesMax);
+    static ObjectNode read(String text, boolean isJson, FileLimits limits) {
         List<Node> documents = isJson ? List.of(JsonFile.parse(text, limits)) : YamlFile.parse(text, limits);
         if (documents.size() != 1 || !(documents.get(0) instanceof MappingNode root)) {
             throw Problem.invalid("body", "must be one document with a mapping");
@@ -59,7 +59,8 @@ final class JsonTree {
     }
 
     private JsonNode value(Node node, int depth) {
-        limits.count();
+        limits.countVisit(0);
+        limits.claim(MemoryEstimates.NODE);
         if (depth > DEPTH_MAX) {
             throw Problem.invalid("body", "must have at most " + DEPTH_MAX + " levels");
         } else if (node instanceof SequenceNode sequence) {
@@ -102,6 +103,7 @@ final class JsonTree {
 
     private String text(ScalarNode scalar) {
         characters += scalar.getValue().length();
+        limits.claim(MemoryEstimates.ofText(scalar.getValue()));
         limits.requireRoomForCharacters(characters);
         return scalar.getValue();
     }

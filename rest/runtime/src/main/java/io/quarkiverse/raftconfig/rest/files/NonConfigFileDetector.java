@@ -24,7 +24,8 @@ public final class NonConfigFileDetector {
     private static final Pattern JSON = Pattern.compile("\\s*\\{");
     private static final Pattern MERGE_CONFLICT = Pattern.compile("(?m)^<{7} ");
     /** A name with a dot or an escape, or one with a separator after it. */
-    private static final Pattern PROPERTY = Pattern.compile("(?m)^[ \t\f]*+(?![#!])[^\\s=:.\\\\]*+(\\.\\S|\\\\|[ \t]*+[=:])");
+    private static final Pattern PROPERTY = Pattern
+            .compile(JavaProperties.LINE + "[ \t\f]*+(?![#!])[^\\s=:.\\\\]*+(\\.\\S|\\\\|[ \t]*+[=:])");
     private static final Pattern ERROR_STATUS = Pattern.compile("[45]\\d\\d");
     /** The first segments of the names in the errors of common servers. */
     private static final Set<String> ERROR_FIELDS = Set.of("error", "errors", "error_description", "error_uri", "message",
@@ -50,7 +51,7 @@ public final class NonConfigFileDetector {
             throw Problem.invalid("body", ReasonCode.FILE_NOT_CONFIGURATION.of("is HTML or XML, not configuration"));
         } else if (format == FileFormat.PROPERTIES && JSON.matcher(text).lookingAt()) {
             throw Problem.invalid("body", ReasonCode.FILE_LOOKS_LIKE_JSON.of());
-        } else if (format == FileFormat.PROPERTIES && conflict.find()) {
+        } else if (format == FileFormat.PROPERTIES && text.contains("<<<<<<<") && conflict.find()) {
             long line = text.substring(0, conflict.end()).lines().count();
             throw Problem.invalid("body",
                     ReasonCode.FILE_SYNTAX.of("has a merge conflict in line " + line + ". Resolve it").with("line", line));
@@ -94,7 +95,7 @@ public final class NonConfigFileDetector {
     /** A replace is rejected on suspicion, because it would remove everything else. A merge needs clearer signs. */
     private static boolean isError(Map<String, @Nullable String> values, boolean replaces) {
         Set<String> names = values.keySet().stream().map(it -> it.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
-        boolean hasOnlyItsFields = names.stream().allMatch(it -> ERROR_FIELDS.contains(it.split("[.\\[]", -1)[0]));
+        boolean hasOnlyItsFields = names.stream().allMatch(it -> ERROR_FIELDS.contains(it.split("[.\\[]", 2)[0]));
         // Some APIs have the same fields within one object.
         String within = names.stream().allMatch(it -> it.startsWith("error.")) ? "error." : "";
         boolean hasStatus = Stream.of("status", "statusCode", "code").map(it -> values.get(within + it))

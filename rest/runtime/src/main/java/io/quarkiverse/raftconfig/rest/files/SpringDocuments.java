@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
@@ -28,7 +29,9 @@ final class SpringDocuments {
     private static final Pattern PROFILES_BEFORE_2_4 = Pattern.compile("spring\\.profiles(\\[\\d+])?");
     private static final String CONDITION = "spring.config.activate.";
     private static final Pattern OR = Pattern.compile("[,|]");
-    private static final Pattern PROFILE = Pattern.compile("[\\w-]+");
+    private static final Pattern PROFILE = Pattern.compile("[\\w-]{1," + PropertyName.BYTES_MAX + "}");
+    /** Each name of a document is repeated for each of its profiles. */
+    private static final int PROFILES_MAX = 100;
 
     /** The names that a later document can override: by {@link #setting}, then by profile. */
     private final Map<String, Map<String, List<String>>> overridable = new HashMap<>();
@@ -48,7 +51,8 @@ final class SpringDocuments {
      * @return whether it has values for all profiles
      * @throws Problem if names with a profile can't express its condition
      */
-    boolean read(Map<String, @Nullable String> document, BiConsumer<String, @Nullable String> add, Consumer<String> remove) {
+    boolean read(Map<String, @Nullable String> document, BiConsumer<String, @Nullable String> add, Consumer<String> remove,
+            FileLimits limits) {
         Condition condition = removeCondition(document);
         document.forEach((name, value) -> {
             if (value != null) {
@@ -59,7 +63,7 @@ final class SpringDocuments {
             document.forEach(add);
             return !document.isEmpty();
         }
-        Map<String, @Nullable String> withOwnProfile = removeWithOwnProfile(document, condition.profiles());
+        Map<String, @Nullable String> withOwnProfile = removeWithOwnProfile(document, condition.profiles(), limits);
         condition.profiles().forEach(profile -> document.forEach((name, value) -> {
             String withProfile = ParsedName.withProfile(profile, name);
             add.accept(withProfile, value);
@@ -83,7 +87,7 @@ final class SpringDocuments {
 
     /** Such as {@code %dev.a} in a document for {@code dev}. No name can express that two profiles must be active. */
     private static Map<String, @Nullable String> removeWithOwnProfile(Map<String, @Nullable String> document,
-            Set<String> profiles) {
+            Set<String> profiles, FileLimits limits) {
         Map<String, @Nullable String> found = new LinkedHashMap<>();
         document.forEach((name, value) -> {
             String own = ParsedName.of(name).profile();
@@ -92,9 +96,10 @@ final class SpringDocuments {
                     throw Problem.invalid(RequestChecks.printable(name),
                             "has a profile that its document does not have. Move it to a document without a condition");
                 }
-                OR.splitAsStream(own)
-                        .forEach(it -> found.put(ParsedName.withProfile(it.strip(), ParsedName.of(name).withoutProfile()),
-                                value));
+                OR.splitAsStream(own).forEach(it -> {
+                    limits.countNode();
+                    found.put(ParsedName.withProfile(it.strip(), ParsedName.of(name).withoutProfile()), value);
+                });
             }
         });
         document.keySet().removeIf(it -> ParsedName.of(it).profile() != null);
@@ -119,6 +124,10 @@ final class SpringDocuments {
             }
             String bare = ParsedName.of(name).bare();
             if (PROFILES.matcher(bare).matches() || PROFILES_BEFORE_2_4.matcher(bare).matches()) {
+                String[] listed = OR.split(value, PROFILES_MAX + 1);
+                if (profiles.size() + listed.length > PROFILES_MAX) {
+                    throw Problem.invalid(RequestChecks.printable(name), "must have at most " + PROFILES_MAX + " profiles");
+                }
                 OR.splitAsStream(value).forEach(it -> profiles.add(profile(name, it.strip())));
                 yieldsToLater |= bare.startsWith(CONDITION);
                 all.remove();

@@ -76,14 +76,14 @@ final class TreeReader {
     }
 
     private void leaveOut(Map<@Nullable String, Node> object) {
-        values.addOtherObject(ConfigMap.otherObject(object, documents, it -> members(it, 1)));
+        values.leaveOut(ConfigMap.otherObject(object, documents, it -> members(it, 1)).at("body"));
     }
 
     /** Their order has no meaning, so none may override another. */
     private void readConfigMaps(Map<@Nullable String, Node> list) {
         Map<String, String> found = new HashMap<>();
         for (MappingNode data : ConfigMap.dataOfItems(list, item -> members(item, 1), this::leaveOut)) {
-            FileValueCollector itemValues = values.ofSameSize();
+            FileValueCollector itemValues = values.forPart();
             members(data, 2).forEach(new TreeReader(itemValues, unescape)::readEntry);
             itemValues.endDocument();
             values.addNotesOf(itemValues);
@@ -99,6 +99,7 @@ final class TreeReader {
 
     private void readEntry(@Nullable String key, Node entry) {
         String name = key == null ? "" : key;
+        values.limits().countText(length(entry));
         String text = entry instanceof ScalarNode scalar ? text(scalar) : null;
         if (!ConfigMap.readFile(name, text, values)) {
             read(name, entry, 1);
@@ -107,7 +108,7 @@ final class TreeReader {
     }
 
     private void read(String name, Node node, int depth) {
-        values.count();
+        values.limits().countVisit(length(node));
         if (!TAGS.contains(node.getTag())) {
             throw Problem.invalid(RequestChecks.printable(name),
                     "has an unsupported YAML tag; expected a text, a number, a list or a mapping");
@@ -149,12 +150,13 @@ final class TreeReader {
     private void addMembers(MappingNode mapping, boolean own, Map<@Nullable String, Node> members, int depth) {
         requireAllowed("", depth);
         for (NodeTuple member : mapping.getValue()) {
-            values.count();
+            values.limits().countVisit(length(member.getKeyNode()));
             Node value = member.getValueNode();
             if (!(member.getKeyNode() instanceof ScalarNode key)) {
                 throw Problem.invalid("body", "must have only plain texts as keys of mappings");
             } else if (key.getTag().equals(Tag.MERGE)) {
                 for (Node merged : value instanceof SequenceNode list ? list.getValue() : List.of(value)) {
+                    values.limits().countVisit(0);
                     if (!(merged instanceof MappingNode other)) {
                         throw Problem.invalid("body", "must have only mappings after <<");
                     }
@@ -166,6 +168,10 @@ final class TreeReader {
                 members.putIfAbsent(text(key), value);
             }
         }
+    }
+
+    private static int length(Node node) {
+        return node instanceof ScalarNode scalar ? scalar.getValue().length() : 0;
     }
 
     /** The text as it is written, except for booleans: YAML has many words for true and false. */

@@ -1,24 +1,26 @@
 package io.quarkiverse.raftconfig.rest.files;
 
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.StreamSupport;
 
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.parser.ParserImpl;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
@@ -33,36 +35,32 @@ final class YamlFile {
     /** For mappings and lists in one document. This is the default of SnakeYAML, which Quarkus uses too. */
     private static final int ALIASES_MAX = 50;
 
-    /** SnakeYAML copies the rest of a line for each kilobyte that it reads, so long lines are slow. */
-    private static final int LINE_MAX = 1 << 20;
-
     private YamlFile() {
     }
 
     static void read(String text, FileValueCollector values) {
         TreeReader reader = new TreeReader(values, isOfFirstVersion(text) ? UnaryOperator.identity() : DollarEscapes::unescape);
-        parse(text, values).forEach(reader::read);
+        parse(text, values.limits()).forEach(reader::read);
     }
 
     /** @return the documents of the file */
-    static List<Node> parse(String text, FileValueCollector limits) {
-        if (text.lines().anyMatch(line -> line.length() > LINE_MAX)) {
-            throw Problem.tooLarge("A line of the YAML file has more than " + LINE_MAX
-                    + " characters. Break the line, or send the file as JSON");
-        }
+    static List<Node> parse(String text, FileLimits limits) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
         options.setMaxAliasesForCollections(ALIASES_MAX);
         options.setNestingDepthLimit(DEPTH_MAX);
-        Yaml yaml = new Yaml(options);
         try {
-            requireFewNodes(yaml.parse(new StringReader(text)), limits);
-            return StreamSupport.stream(yaml.composeAll(new StringReader(text)).spliterator(), false).toList();
+            Composer composer = new Composer(new CountingParser(new YamlText(text), options, limits), new Resolver(), options);
+            List<Node> documents = new ArrayList<>();
+            while (composer.checkNode()) {
+                documents.add(composer.getNode());
+            }
+            return documents;
         } catch (MarkedYAMLException e) {
             // Its message quotes the line, which may have a secret.
             Mark mark = e.getProblemMark();
             throw Problem.invalid("body", ReasonCode.FILE_SYNTAX.of("is not valid YAML" + (mark == null ? ""
-                    : ": see line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1) + blank(mark)))
+                    : ": see line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1) + blank(text, mark)))
                     .with("line", mark == null ? null : mark.getLine() + 1));
         } catch (NumberFormatException e) {
             // From SnakeYAML. Its message quotes the file.
@@ -74,8 +72,8 @@ final class YamlFile {
     }
 
     /** The name of a character that editors don't show, such as a tab or a non-breaking space. */
-    private static String blank(Mark mark) {
-        int character = mark.getPointer() < mark.getBuffer().length ? mark.getBuffer()[mark.getPointer()] : 'x';
+    private static String blank(String text, Mark mark) {
+        char character = mark.getIndex() < text.length() ? text.charAt(mark.getIndex()) : 'x';
         return character == '\t' || (character != ' ' && Character.isSpaceChar(character))
                 ? " (" + Character.getName(character) + ")"
                 : "";
@@ -86,13 +84,22 @@ final class YamlFile {
         return text.lines().allMatch(line -> line.startsWith("\""));
     }
 
-    /** A single letter in the file can become a node of hundreds of bytes, so they are counted before any is created. */
-    private static void requireFewNodes(Iterable<Event> events, FileValueCollector values) {
-        long nodes = 0;
-        for (Event event : events) {
+    /** Counts each node before the composer creates it. */
+    private static final class CountingParser extends ParserImpl {
+        private final FileLimits limits;
+
+        CountingParser(YamlText text, LoaderOptions options, FileLimits limits) {
+            super(text, options);
+            this.limits = limits;
+        }
+
+        @Override
+        public Event getEvent() {
+            Event event = super.getEvent();
             if (event instanceof NodeEvent) {
-                values.requireRoomFor(++nodes);
+                limits.countNode();
             }
+            return event;
         }
     }
 

@@ -1,11 +1,12 @@
 package io.quarkiverse.raftconfig.rest.http;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 import jakarta.ws.rs.core.HttpHeaders;
@@ -18,8 +19,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 
 /**
@@ -29,24 +29,47 @@ import io.vertx.ext.web.RoutingContext;
 public final class ApiCall {
     private static final Pattern LIMIT = Pattern.compile("[1-9][0-9]{0,2}|1000");
 
+    private static final String BODY_KEY = ApiCall.class.getName() + ".body";
+    /** Of a JSON body without properties. The largest is a list of members. */
+    private static final int JSON_ENTRIES_MAX = 10_000;
+
     private final UriInfo uri;
-    /** Quarkus REST copies the parameters each time that it is asked for them. */
+
     private final Map<String, List<String>> query;
     private final HttpHeaders headers;
     private final RoutingContext context;
     private final byte @Nullable [] sent;
     private final TimeLimits limits;
+    private final MemoryClaim memory;
     private final RequestChecks checks = new RequestChecks();
     private final SortedSet<String> known = new TreeSet<>();
 
     /** @param sent the body that Quarkus REST has read; null if there is none, or {@code RequestBodyReader} has read it */
-    public ApiCall(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent, TimeLimits limits) {
+    public ApiCall(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent, TimeLimits limits,
+            MemoryClaim memory) {
+        this.memory = memory;
         this.uri = uri;
-        this.query = uri.getQueryParameters();
+        this.query = parameters(context.request());
         this.headers = headers;
         this.context = context;
         this.sent = sent;
         this.limits = limits;
+    }
+
+    /** Quarkus REST would also split them at semicolons, so {@code comment=a;dryRun=true} would be two parameters. */
+    private static Map<String, List<String>> parameters(HttpServerRequest request) {
+        Map<String, List<String>> parameters = new HashMap<>();
+        request.params(true).forEach((name, value) -> parameters.computeIfAbsent(name, first -> new ArrayList<>()).add(value));
+        return parameters;
+    }
+
+    /** Passes the body of {@code request} to its operation, without the copies that Quarkus REST would make. */
+    public static void attachBody(RoutingContext request, byte[] body) {
+        request.put(BODY_KEY, body);
+    }
+
+    public MemoryClaim memory() {
+        return memory;
     }
 
     public HttpHeaders headers() {
@@ -77,13 +100,26 @@ public final class ApiCall {
     }
 
     public byte[] body() {
-        Buffer read = context.body().buffer();
-        return read != null ? read.getBytes() : sent != null ? sent : new byte[0];
+        byte[] attached = context.get(BODY_KEY);
+        return attached != null ? attached : sent != null ? sent : new byte[0];
+    }
+
+    /** As {@link #body}, for the only call of a request. Its memory is free as soon as the caller has parsed it. */
+    public byte[] takeBody() {
+        byte[] body = body();
+        context.put(BODY_KEY, new byte[0]);
+        return body;
     }
 
     public ObjectNode json() {
         MediaTypes.sent(headers, MediaTypes.JSON);
-        return Json.readObject(body());
+        return anyJson();
+    }
+
+    /** As {@link #json}, whatever the media type is. */
+    public ObjectNode anyJson() {
+        return Json.readObject(body(), JSON_ENTRIES_MAX,
+                () -> Problem.tooLarge("The body has more than " + JSON_ENTRIES_MAX + " fields and elements"));
     }
 
     /** Whether the client prefers events to JSON, if the operation can send any. */
@@ -123,36 +159,37 @@ public final class ApiCall {
 
     /** Of names; empty if missing. */
     public String prefix() {
-        return checks.limited("prefix", Objects.requireNonNullElse(get("prefix"), ""), PropertyName.BYTES_MAX);
+        return checks.prefix(Objects.requireNonNullElse(get("prefix"), ""));
     }
 
     /**
      * Returns the stored form of a name or prefix in the request: {@code %orders.x} for {@code x} with the parameter
-     * {@code application=orders}.
+     * {@code application=orders}. All names of a request pass through here before anything else looks at them.
+     *
+     * @param field where the request has the name
+     * @throws Problem at once if the name is too long
      */
-    public UnaryOperator<String> storedNames() {
+    public String stored(String field, String name) {
+        boolean isFirstName = !known.contains("application");
         String application = get("application");
-        if (application == null) {
-            return name -> name;
+        if (application != null && isFirstName) {
+            checks.application(application);
         }
-        checks.application(application);
-        return name -> {
-            if (name.startsWith("%")) {
-                checks.addViolation("application", "must not be sent with a name that has a profile, such as "
-                        + RequestChecks.printable(name) + ". Leave out the profile");
-            }
-            return ParsedName.withProfile(application, name);
-        };
+        if (application != null && name.startsWith("%")) {
+            checks.addViolation("application", "must not be sent with a name that has a profile, such as "
+                    + RequestChecks.printable(name) + ". Leave out the profile");
+        }
+        return checks.shortName(field, application == null ? name : ParsedName.withProfile(application, name));
     }
 
-    /** As {@link #storedNames}, for the only name of a request. */
+    /** As the other method, for the only name of a request. */
     public String stored(String name) {
-        return storedNames().apply(name);
+        return stored("name", name);
     }
 
     /** {@link #prefix} as it is {@link #stored}. */
     public String storedPrefix() {
-        return stored(prefix());
+        return stored("prefix", prefix());
     }
 
     /** The maximum number of entries in a page. */

@@ -1,10 +1,10 @@
 package io.quarkiverse.raftconfig.rest.http;
 
-import java.io.ByteArrayOutputStream;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +14,10 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -27,8 +30,13 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
  * classes of a mapper would take half of the time of the first request.
  */
 public final class Json {
+    private static final int DEPTH_MAX = 1_000;
+    /** Jackson remembers the names of fields from one request to the next, so it must not get long ones. */
+    private static final int NAME_LENGTH_MAX = 1_000;
     private static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).maxNameLength(NAME_LENGTH_MAX).build())
             .build();
     private static final long NUMBER_MAX = 999_999_999_999_999_999L;
 
@@ -45,7 +53,8 @@ public final class Json {
     }
 
     public static byte[] bytes(JsonNode node) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        // It grows without copies, unlike a ByteArrayOutputStream.
+        ByteArrayBuilder bytes = new ByteArrayBuilder();
         try (JsonGenerator out = FACTORY.createGenerator(bytes)) {
             write(node, out);
         } catch (IOException e) {
@@ -87,10 +96,19 @@ public final class Json {
         T read(JsonParser parser) throws IOException;
     }
 
-    /** @throws Problem if this is not one JSON object. It has the position but no text, which could be a secret */
+    /** For JSON that a node has written. */
     public static ObjectNode readObject(byte[] bytes) {
+        return readObject(bytes, Integer.MAX_VALUE, IllegalStateException::new);
+    }
+
+    /**
+     * @param entriesMax the most fields and elements, on all levels together
+     * @param tooMany thrown as soon as there is one more
+     * @throws Problem if this is not one JSON object. It has the position but no text, which could be a secret
+     */
+    public static ObjectNode readObject(byte[] bytes, int entriesMax, Supplier<RuntimeException> tooMany) {
         try (JsonParser parser = FACTORY.createParser(bytes)) {
-            return readObject(parser, Json::tree);
+            return readObject(parser, new Tree(entriesMax, tooMany)::object);
         } catch (CharConversionException e) {
             throw Problem.invalid("body", "is not valid text in UTF-8, UTF-16 or UTF-32");
         } catch (IOException e) {
@@ -117,39 +135,56 @@ public final class Json {
                 throw invalidJson(parser.currentTokenLocation());
             }
             return read;
+        } catch (StreamConstraintsException e) {
+            throw Problem.invalid("body", ReasonCode.FILE_SYNTAX.of("has a name or a number that is too long, or more than "
+                    + DEPTH_MAX + " levels: see line " + parser.currentLocation().getLineNr())
+                    .with("line", parser.currentLocation().getLineNr()));
         } catch (JsonProcessingException e) {
             throw invalidJson(e.getLocation());
         }
     }
 
-    /** Reads an object to its end. The parser limits how deep objects are nested. */
-    private static ObjectNode tree(JsonParser parser) throws IOException {
-        ObjectNode object = object();
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
-            String name = parser.currentName();
-            parser.nextToken();
-            object.set(name, node(parser));
-        }
-        return object;
-    }
+    /** Builds the tree of one object. The parser limits its depth. */
+    private static final class Tree {
+        private final Supplier<RuntimeException> tooMany;
+        private int entriesLeft;
 
-    private static JsonNode node(JsonParser parser) throws IOException {
-        JsonNodeFactory nodes = JsonNodeFactory.instance;
-        return switch (parser.currentToken()) {
-            case START_OBJECT -> tree(parser);
-            case START_ARRAY -> {
-                ArrayNode array = nodes.arrayNode();
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    array.add(node(parser));
-                }
-                yield array;
+        Tree(int entriesMax, Supplier<RuntimeException> tooMany) {
+            this.entriesLeft = entriesMax;
+            this.tooMany = tooMany;
+        }
+
+        ObjectNode object(JsonParser parser) throws IOException {
+            ObjectNode object = Json.object();
+            while (parser.nextToken() != JsonToken.END_OBJECT) {
+                String name = parser.currentName();
+                parser.nextToken();
+                object.set(name, node(parser));
             }
-            case VALUE_STRING -> nodes.textNode(parser.getText());
-            case VALUE_TRUE, VALUE_FALSE -> nodes.booleanNode(parser.getBooleanValue());
-            case VALUE_NUMBER_INT -> nodes.numberNode(parser.getBigIntegerValue());
-            case VALUE_NUMBER_FLOAT -> nodes.numberNode(parser.getDoubleValue());
-            default -> nodes.nullNode();
-        };
+            return object;
+        }
+
+        private JsonNode node(JsonParser parser) throws IOException {
+            if (entriesLeft-- == 0) {
+                throw tooMany.get();
+            }
+            JsonNodeFactory nodes = JsonNodeFactory.instance;
+            return switch (parser.currentToken()) {
+                case START_OBJECT -> object(parser);
+                case START_ARRAY -> {
+                    ArrayNode array = nodes.arrayNode();
+                    while (parser.nextToken() != JsonToken.END_ARRAY) {
+                        array.add(node(parser));
+                    }
+                    yield array;
+                }
+                case VALUE_STRING -> nodes.textNode(parser.getText());
+                case VALUE_TRUE, VALUE_FALSE -> nodes.booleanNode(parser.getBooleanValue());
+                case VALUE_NUMBER_INT -> nodes.numberNode(parser.getBigIntegerValue());
+                case VALUE_NUMBER_FLOAT -> nodes.numberNode(parser.getDoubleValue());
+                default -> nodes.nullNode();
+            };
+        }
     }
 
     private static Problem invalidJson(@Nullable JsonLocation where) {

@@ -3,17 +3,11 @@ package io.quarkiverse.raftconfig.rest.http;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.Response.ResponseBuilder;
 
-import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.rest.compat.HttpInternals;
-import io.quarkiverse.raftconfig.writes.client.SharedPermits;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -21,51 +15,42 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Sends responses that may be as large as the store. Each of them stays in memory until the client has received it, so only a
- * few are sent at a time. Quarkus REST does not report when a client has received a response. So this class writes the body
- * itself, and closes connections that accept nothing.
+ * Sends large responses, which stay in memory until the client has received them. Their {@link MemoryClaim} must last as long,
+ * but Quarkus REST does not report when a client has received a response. So this class writes the body itself, and closes
+ * connections that accept nothing.
  */
-final class LargeResponseSender {
-    private static final int AT_ONCE = 2;
+public final class LargeResponseSender {
+    /** Quarkus REST sends a response up to this size, so that it can compress it, and filters can add headers. */
+    private static final int SMALL_BYTES_MAX = 1 << 20;
     private static final int PART_BYTES = 64 << 10;
 
-    private final SharedPermits permits = new SharedPermits(AT_ONCE);
-    private final Function<ResponseBuilder, Response> withHeaders;
     private final StreamIntervals intervals;
 
-    LargeResponseSender(Function<ResponseBuilder, Response> withHeaders, StreamIntervals intervals) {
-        this.withHeaders = withHeaders;
+    public LargeResponseSender(StreamIntervals intervals) {
         this.intervals = intervals;
     }
 
-    /** Sends a body of bytes. Completes when it is sent; Quarkus REST then ends the response. Fails if nothing was sent. */
-    Uni<ResponseBuilder> send(RoutingContext request, SharedPermits.Account account, Supplier<ResponseBuilder> response) {
+    /** What Quarkus REST still has to send: {@code whole}, or nothing once its body is sent. Called on any thread. */
+    public Uni<Response> sendIfLarge(RoutingContext request, Response whole) {
+        if (!(whole.getEntity() instanceof byte[] bytes) || bytes.length <= SMALL_BYTES_MAX
+                || request.request().method().equals(HttpMethod.HEAD)) {
+            return Uni.createFrom().item(whole);
+        }
         Context context = request.vertx().getOrCreateContext();
-        return Uni.createFrom().deferred(() -> {
-            if (!permits.tryAcquire(account)) {
-                throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS,
-                        "This node is sending too many large responses. Retry later");
-            }
-            // A client that disconnects cancels this. Memoizing keeps the permit until the response in memory is complete.
-            return Uni.createFrom().item(response).runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
-                    .emitOn(task -> context.runOnContext(on -> task.run())).flatMap(made -> write(request, made))
-                    .onTermination().invoke(() -> permits.release(account)).memoize().indefinitely();
-        });
+        return Uni.createFrom().completionStage(() -> write(request, whole, bytes))
+                .runSubscriptionOn(task -> context.runOnContext(on -> task.run()))
+                .map(sent -> Response.status(whole.getStatus()).build());
     }
 
-    private Uni<ResponseBuilder> write(RoutingContext request, ResponseBuilder made) {
+    private CompletionStage<Void> write(RoutingContext request, Response whole, byte[] bytes) {
         HttpServerResponse response = request.response();
-        if (request.request().method().equals(HttpMethod.HEAD)) {
-            return Uni.createFrom().item(made);
-        } else if (response.closed()) {
+        if (response.closed()) {
             // The client disconnected before an end handler was registered.
-            return Uni.createFrom().item(Response.ok());
+            return CompletableFuture.allOf();
         }
-        Response whole = withHeaders.apply(made);
-        byte[] bytes = (byte[]) whole.getEntity();
         whole.getStringHeaders().forEach((String name, List<String> values) -> response.putHeader(name, values));
-        response.putHeader("Content-Length", String.valueOf(bytes.length));
-        return Uni.createFrom().completionStage(new Writing(request, bytes).begin(intervals)).map(ended -> Response.ok());
+        response.setStatusCode(whole.getStatus()).putHeader("Content-Length", String.valueOf(bytes.length));
+        return new Writing(request, bytes).begin(intervals);
     }
 
     /** Writes one body, on the event loop of the connection. */

@@ -183,10 +183,6 @@ public final class Problem extends RuntimeException {
         return new Problem(413, "too-large", "A limit is exceeded", detail);
     }
 
-    public static Problem bodyTooLarge(long max) {
-        return tooLarge("The body has more than " + max + " bytes");
-    }
-
     static Problem unsupported(String supported) {
         return new Problem(415, "unsupported-media-type", "Unsupported media type", "Supported here: " + supported)
                 .header("Accept", supported);

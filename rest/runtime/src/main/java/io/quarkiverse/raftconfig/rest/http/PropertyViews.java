@@ -67,7 +67,7 @@ public final class PropertyViews {
     }
 
     /** A revision without its changes. */
-    static ObjectNode head(Revision revision) {
+    public static ObjectNode head(Revision revision) {
         return Json.object().put("revision", revision.revision())
                 .put("by", revision.by())
                 .put("at", revision.at().toString())

@@ -23,6 +23,9 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 /** Validates the parts of one request, and collects the violations so that the client gets them together. */
 public final class RequestChecks {
     private static final int VIOLATIONS_MAX = 20;
+    /** More than is shown of a text, even if it has several tokens. */
+    private static final int SEARCHED_LENGTH_MAX = 1_000;
+    private static final Pattern TOKEN = Pattern.compile("(raftapp_|raftfollow_)[\\w-]+");
     private static final Pattern REVISION = Pattern.compile("[0-9]{1,18}");
 
     private final List<CodedViolation> violations = new ArrayList<>();
@@ -40,6 +43,29 @@ public final class RequestChecks {
             addViolation(field, "must have at most " + lengthMax + " characters");
         }
         return text;
+    }
+
+    /**
+     * Checks the length of a name, and returns the name. The time and the memory for the parts of a name grow with the square
+     * of
+     * its length, so this can't wait for other violations.
+     *
+     * @throws Problem if it is too long
+     */
+    public String shortName(String field, String name) {
+        if (name.length() > PropertyName.BYTES_MAX) {
+            addViolation(field, ReasonCode.NAME_TOO_LONG.of(PropertyName.BYTES_MAX));
+            throwIfInvalid();
+        }
+        return name;
+    }
+
+    /** As {@link #shortName}, for the parameter or field {@code prefix}. */
+    public String prefix(String prefix) {
+        if (limited("prefix", prefix, PropertyName.BYTES_MAX).length() > PropertyName.BYTES_MAX) {
+            throwIfInvalid();
+        }
+        return prefix;
     }
 
     /** The field {@code comment} of a body; null if it is missing or null. */
@@ -140,6 +166,8 @@ public final class RequestChecks {
 
     /** Text from the client in a form for responses and logs: shortened, and without control characters and tokens. */
     public static String printable(@Nullable String text) {
-        return text == null ? "" : PropertyName.printable(text.replaceAll("(raftapp_|raftfollow_)[\\w-]+", "$1..."));
+        return text == null ? ""
+                : PropertyName.printable(
+                        TOKEN.matcher(text.substring(0, Math.min(text.length(), SEARCHED_LENGTH_MAX))).replaceAll("$1..."));
     }
 }

@@ -17,7 +17,6 @@ import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.writes.ResultDelivery;
-import io.quarkiverse.raftconfig.writes.client.SharedPermits;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 
@@ -25,15 +24,15 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 @Singleton
 public final class Responses {
     private final Node node;
-    private final LargeResponseSender large;
+
     private volatile DateHeader lastDate = new DateHeader(-1, "");
 
     private record DateHeader(long second, String text) {
     }
 
-    public Responses(Node node, StreamIntervals intervals) {
+    public Responses(Node node) {
         this.node = node;
-        this.large = new LargeResponseSender(this::withHeaders, intervals);
+
     }
 
     public static ResponseBuilder ok(ObjectNode view) {
@@ -43,20 +42,6 @@ public final class Responses {
     /** The outcome of {@code stage}, on a thread that may block. */
     public static <T> Uni<T> onWorker(Supplier<CompletionStage<T>> stage) {
         return Uni.createFrom().completionStage(stage).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()));
-    }
-
-    /**
-     * For a response with bytes that may be as large as the store: only a few are sent at a time. It is made on a worker
-     * thread.
-     */
-    public Uni<ResponseBuilder> large(ApiCall call, SharedPermits.Account account, Supplier<ResponseBuilder> response) {
-        return large.send(call.context(), account, response);
-    }
-
-    /** As {@link #large} if {@code bytes} exceeds the size of a page. A smaller response is made on this thread. */
-    public Uni<ResponseBuilder> ofSize(long bytes, ApiCall call, SharedPermits.Account account,
-            Supplier<ResponseBuilder> response) {
-        return bytes > PropertyViews.PAGE_BYTES ? large(call, account, response) : Uni.createFrom().item(response);
     }
 
     /** Callers without the right must not learn anything about the cluster, so these responses lack its headers. */

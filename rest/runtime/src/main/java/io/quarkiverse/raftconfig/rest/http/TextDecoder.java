@@ -79,6 +79,12 @@ public final class TextDecoder {
     }
 
     private static String decodeAll(byte[] text, Charset charset) {
+        // A decoder needs two more copies of the text, and is only needed to find invalid bytes.
+        String lenient = new String(text, charset);
+        return lenient.indexOf(REPLACEMENT) < 0 ? lenient : decodeStrictly(text, charset);
+    }
+
+    private static String decodeStrictly(byte[] text, Charset charset) {
         CharsetDecoder decoder = charset.newDecoder();
         ByteBuffer in = ByteBuffer.wrap(text);
         CharBuffer out = CharBuffer.allocate((int) Math.ceil(text.length * (double) decoder.maxCharsPerByte()));

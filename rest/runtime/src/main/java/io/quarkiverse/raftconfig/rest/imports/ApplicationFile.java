@@ -1,8 +1,11 @@
 package io.quarkiverse.raftconfig.rest.imports;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -132,30 +135,36 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
             }
         });
         List<String> active = new ArrayList<>();
-        profiles.forEach(profile -> addWithParents(profile, values, active));
+        Set<String> earlier = new HashSet<>();
+        profiles.forEach(profile -> active.addAll(withParents(profile, values, earlier)));
         active.add(application);
         for (String profile : active) {
-            for (Map.Entry<String, @Nullable String> entry : values.entrySet()) {
-                ParsedName name = ParsedName.of(entry.getKey());
-                if (profile.equals(name.profile())) {
-                    String own = stored(name.withoutProfile());
-                    if (entry.getValue() != null || !stored.containsKey(own) || isSecret.test(own)) {
-                        stored.put(own, entry.getValue());
-                    }
+            String prefix = ParsedName.withProfile(profile, "");
+            values.subMap(prefix, prefix + Character.MAX_VALUE).forEach((inFile, value) -> {
+                ParsedName name = ParsedName.of(inFile);
+                String own = stored(name.withoutProfile());
+                if (profile.equals(name.profile()) && (value != null || !stored.containsKey(own) || isSecret.test(own))) {
+                    stored.put(own, value);
                 }
-            }
+            });
         }
         return stored;
     }
 
-    /** As in Quarkus, a profile also has the values of the parent that the file gives it. */
-    private static void addWithParents(String profile, Map<String, @Nullable String> values, List<String> active) {
-        List<String> line = new ArrayList<>();
-        for (String next = profile; next != null
-                && !line.contains(next); next = values.get(ParsedName.withProfile(next, PARENT))) {
-            line.add(0, next);
+    /**
+     * As in Quarkus, a profile also has the values of the parent that the file gives it. The parents come first.
+     *
+     * @param earlier profiles, which are not repeated as parents. It gets the new ones
+     */
+    private static Deque<String> withParents(String profile, Map<String, @Nullable String> values, Set<String> earlier) {
+        Deque<String> line = new ArrayDeque<>(List.of(profile));
+        earlier.add(profile);
+        String parent = values.get(ParsedName.withProfile(profile, PARENT));
+        while (parent != null && earlier.add(parent)) {
+            line.addFirst(parent);
+            parent = values.get(ParsedName.withProfile(parent, PARENT));
         }
-        line.stream().filter(it -> it.equals(profile) || !active.contains(it)).forEach(active::add);
+        return line;
     }
 
     /** A property below {@link #stored(String)}, with the name that it has in the file. */

@@ -6,12 +6,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -113,9 +113,10 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
         Set<String> roots = drifted.stream().map(it -> ParsedName.of(it).root()).collect(Collectors.toSet());
         differences.removeIf(it -> drifted.contains(it.name()));
         List<CodedViolation> reasons = new ArrayList<>();
-        leaveOut(differences.stream().filter(it -> roots.contains(ParsedName.of(it.name()).root())).toList(),
-                ReasonCode.LIST_DRIFTED.of(),
-                differences, reasons);
+        Predicate<Change> isOfDriftedList = it -> roots.contains(ParsedName.of(it.name()).root());
+        differences.stream().filter(isOfDriftedList)
+                .forEach(it -> reasons.add(ReasonCode.LIST_DRIFTED.of().at(RequestChecks.printable(it.name()))));
+        differences.removeIf(isOfDriftedList);
         return reasons;
     }
 
@@ -144,19 +145,20 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
     ImportDiff withoutHalves(ConfigClient client, PropertyUsageAnalyzer usageAnalyzer) {
         ApplicationChecks values = client.validator().values();
         Writer writer = client.writer();
-        List<Change> whole = new ArrayList<>(changes);
+        RemainingChanges whole = new RemainingChanges(changes);
         List<CodedViolation> reasons = new ArrayList<>(skipped);
         skipped.forEach(
                 it -> leaveOutWith(it.name(), values.elementAround(it.name()), !usageAnalyzer.isOfInactiveProfile(it.name()),
                         whole, reasons));
 
-        List<CodedViolation> problems = writer.problemsOfNextStart(whole);
+        List<CodedViolation> problems = writer.problemsOfNextStart(whole.all());
         while (!problems.isEmpty()) {
             // Several problems may concern one element, which the first of them removes.
-            List<Change> present = List.copyOf(whole);
+            List<Change> all = whole.all();
+            RemainingChanges present = new RemainingChanges(all);
             for (CodedViolation problem : problems) {
                 String part = values.elementAround(problem.name());
-                Change cause = below(part, present).isEmpty() ? removalThatCauses(problem, present, writer) : null;
+                Change cause = present.hasBelow(part) ? null : removalThatCauses(problem, all, writer);
                 if (cause != null) {
                     if (whole.remove(cause)) {
                         reasons.add(new CodedViolation(RequestChecks.printable(cause.name()),
@@ -164,32 +166,28 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
                     }
                     continue;
                 }
-                while (!part.isEmpty() && below(part, present).isEmpty()) {
-                    part = ParsedName.of(part).around();
-                }
-                leaveOut(below(part, whole),
+                leaveOut(whole.below(present.nearestWithChanges(part)),
                         ReasonCode.BELONGS_TO_SKIPPED.of(problem.name(), "is missing or can't be imported"), whole, reasons);
             }
-            problems = writer.problemsOfNextStart(whole);
+            problems = writer.problemsOfNextStart(whole.all());
         }
-        return new ImportDiff(whole, reasons);
+        return new ImportDiff(whole.all(), reasons);
     }
 
     /** By name, why a change must be left out because of the {@code problems} that another application has found. */
     Map<String, CodedReason> causesOf(List<CodedViolation> problems) {
         Map<String, CodedReason> reasons = new HashMap<>();
+        RemainingChanges all = new RemainingChanges(changes);
+        Set<String> explained = new HashSet<>();
         for (CodedViolation problem : problems) {
-            if (changes.stream().anyMatch(it -> it.name().equals(problem.name()))) {
+            if (!all.named(problem.name()).isEmpty()) {
                 reasons.put(problem.name(), problem.reason());
                 continue;
             }
-            String part = ParsedName.of(problem.name()).withoutProfile();
-            while (!part.isEmpty() && below(part, changes).isEmpty()) {
-                part = ParsedName.of(part).around();
-            }
-            if (!part.isEmpty()) {
-                below(part, changes).forEach(it -> reasons.putIfAbsent(it.name(),
-                        ReasonCode.BELONGS_TO_SKIPPED.of(problem.name(), problem.message())));
+            String part = all.nearestWithChanges(ParsedName.of(problem.name()).withoutProfile());
+            if (!part.isEmpty() && explained.add(part)) {
+                CodedReason reason = ReasonCode.BELONGS_TO_SKIPPED.of(problem.name(), problem.message());
+                all.below(part).forEach(it -> reasons.putIfAbsent(it.name(), reason));
             }
         }
         return reasons;
@@ -225,24 +223,24 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
      *
      * @param element that contains it; its name without the profile if there is none
      */
-    private static void leaveOutWith(String skipped, String element, boolean isActive, List<Change> changes,
+    private static void leaveOutWith(String skipped, String element, boolean isActive, RemainingChanges changes,
             List<CodedViolation> reasons) {
         String profile = ParsedName.of(skipped).profile();
         String plain = ParsedName.of(skipped).withoutProfile();
         if (!element.equals(plain)) {
-            leaveOut(below(element, changes).stream()
-                    .filter(it -> isActive || Objects.equals(ParsedName.of(it.name()).profile(), profile)).toList(),
+            leaveOut(isActive || profile == null ? changes.below(element) : changes.below(element, profile),
                     ReasonCode.BELONGS_TO_SKIPPED.of(skipped, "can't be imported"), changes, reasons);
         } else if (profile != null && isActive) {
-            leaveOut(changes.stream().filter(it -> it.name().equals(plain)).toList(),
+            leaveOut(changes.named(plain),
                     ReasonCode.REPLACES_SKIPPED.of(skipped),
                     changes, reasons);
         }
     }
 
-    private static void leaveOut(List<Change> some, CodedReason reason, List<Change> changes, List<CodedViolation> reasons) {
+    private static void leaveOut(List<Change> some, CodedReason reason, RemainingChanges changes,
+            List<CodedViolation> reasons) {
         some.forEach(it -> reasons.add(new CodedViolation(RequestChecks.printable(it.name()), reason)));
-        changes.removeAll(new HashSet<>(some));
+        some.forEach(changes::remove);
     }
 
     /** Rejects a file of which no value is left, unless it is <code>{}</code>. A replace would remove all other properties. */
@@ -256,10 +254,6 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
                     Stream.of(ReasonCode.NOTHING_TO_IMPORT.of().at("body")),
                     skipped.stream()).limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList());
         }
-    }
-
-    private static List<Change> below(String part, List<Change> changes) {
-        return changes.stream().filter(it -> ParsedName.isBelow(part, ParsedName.of(it.name()).withoutProfile())).toList();
     }
 
     private static boolean isOf(Set<String> lists, String name) {

@@ -21,8 +21,6 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
-import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /**
  * The response to an import as plain text, for the log of a pipeline and the comment of a pull request. It is made from the
@@ -40,11 +38,11 @@ public final class ImportTextReport {
     private ImportTextReport() {
     }
 
-    public static Uni<Response> ifWanted(ApiCall call, Uni<Response> json) {
+    public static Response ifWanted(ApiCall call, Response json) {
         return !call.wantsOnlyText() ? json
-                : json.emitOn(Infrastructure.getDefaultWorkerPool()).map(it -> Response.fromResponse(it)
-                        .entity(of(Json.readObject((byte[]) it.getEntity())).getBytes(StandardCharsets.UTF_8))
-                        .type(MediaTypes.TEXT.withCharset("UTF-8")).build());
+                : Response.fromResponse(json)
+                        .entity(of(Json.readObject((byte[]) json.getEntity())).getBytes(StandardCharsets.UTF_8))
+                        .type(MediaTypes.TEXT.withCharset("UTF-8")).build();
     }
 
     /** Warnings come before the changes, because a long text is cut. */

@@ -47,6 +47,7 @@ import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.files.FileFormat;
+import io.quarkiverse.raftconfig.rest.files.FileLimits;
 import io.quarkiverse.raftconfig.rest.files.FileValueCollector;
 import io.quarkiverse.raftconfig.rest.files.FlagdFile;
 import io.quarkiverse.raftconfig.rest.files.NonConfigFileDetector;
@@ -54,10 +55,11 @@ import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.MemoryClaim;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
-import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.TextDecoder;
 import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
@@ -84,7 +86,6 @@ public final class PropertyFiles {
 
     private static final String[] IMPORTED_FORMATS = { "properties", "yaml", "json", FlagdFile.FORMAT, "env" };
 
-    private final Responses responses;
     private final WriteResponses writeResponses;
     private final ConfigClient client;
     private final NameRules names;
@@ -95,11 +96,11 @@ public final class PropertyFiles {
     private final Supplier<Collection<ApplicationBuild>> builds;
 
     /** @param builds that run, as far as this node knows them */
-    public PropertyFiles(Responses responses, WriteResponses writeResponses, ConfigClient client,
+    public PropertyFiles(WriteResponses writeResponses, ConfigClient client,
             OverrideResolver overrideResolver,
             PropertyUsageAnalyzer usageAnalyzer, OverrideSearch overrideSearch, VariableNames variableNames,
             Supplier<Collection<ApplicationBuild>> builds) {
-        this.responses = responses;
+
         this.writeResponses = writeResponses;
         this.client = client;
         this.names = client.validator().names();
@@ -131,17 +132,18 @@ public final class PropertyFiles {
         MediaTypes.accepted(call.headers(), format.type());
         // With the parameter, each format has a URL of its own.
         int representation = named == null || (isOfFlags && format == FileFormat.YAML) ? format.representation() : 0;
-        return client.read(options).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(whole -> {
+        return client.read(options).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).map(whole -> {
             ClientVisibleState state = selection.narrow(whole);
             ConfigTable table = state.permanentAt(PropertyReads.at(revision, state).revision());
+            call.memory().add(
+                    table.after(selection.prefix(), null).filter(it -> selection.has(it.name())).mapToLong(format::memoryBytes)
+                            .sum());
             List<Property> properties = exported(table, application, selection.prefix(), selection::has);
             Predicate<String> isSecret = secretsIn(table, application);
-            long size = properties.stream().mapToLong(it -> PropertyViews.sizeBytes(it, names)).sum();
-            return responses.ofSize(size, call, Caller.of(call).accountFor(prefix), () -> {
-                String text = isOfFlags ? FlagdFile.of(properties, isSecret).write(format) : format.write(properties, isSecret);
-                return Response.ok(text.getBytes(StandardCharsets.UTF_8), format.type().withCharset("UTF-8")).header("ETag",
-                        ETags.of(table.revision(), representation));
-            });
+            String text = isOfFlags ? FlagdFile.of(properties, isSecret, call.memory()::add).write(format)
+                    : format.write(properties, isSecret);
+            return Response.ok(text.getBytes(StandardCharsets.UTF_8), format.type().withCharset("UTF-8")).header("ETag",
+                    ETags.of(table.revision(), representation));
         });
     }
 
@@ -188,16 +190,17 @@ public final class PropertyFiles {
         call.throwIfInvalid();
         FileFormat format = named == null || options.isOfFlags() ? FileFormat.of(type) : FileFormat.of(named);
         Charset declared = MediaTypes.charset(call.headers());
-        byte[] sent = call.body();
-        return Uni.createFrom().item(() -> TextDecoder.readFile(sent, declared, text -> {
+
+        FileLimits limits = new FileLimits(client.validator().limits().importBytes(), call.memory()::add);
+        return Uni.createFrom().item(() -> TextDecoder.readFile(call.takeBody(), declared, text -> {
             if (options.isOfFlags()) {
-                return FileContent.of(readFlags(format, text, options));
+                return readFlags(format, text, options, limits, call.memory());
             }
-            FlagdFile.reject(text, format, client.validator().limits().importBytes());
+            FlagdFile.reject(text, format, limits);
             if (named == null) {
                 format.rejectOthers(text);
             }
-            return read(format, text, options);
+            return read(format, text, options, limits);
         })).runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
                 .flatMap(content -> variableNames.resolve(content, options, caller.rights()))
                 .flatMap(content -> write(permitted(new Import(request, content, options), caller)));
@@ -211,31 +214,39 @@ public final class PropertyFiles {
         return file;
     }
 
-    private SortedMap<String, @Nullable String> readFlags(FileFormat format, String text, ImportOptions options) {
+    private FileContent readFlags(FileFormat format, String text, ImportOptions options, FileLimits limits,
+            MemoryClaim memory) {
         NonConfigFileDetector.rejectText(text, FileFormat.JSON);
         ApplicationFile application = options.application();
         application.requireOneApplication(application.running(builds.get()));
         ClientVisibleState state = client.state();
         ConfigTable table = state.permanentAt(state.revision());
         FlagdFile stored = FlagdFile.of(exported(table, application, options.prefix(), name -> true),
-                secretsIn(table, application));
-        long bytesMax = client.validator().limits().importBytes();
-        return application.stored(FlagdFile.read(text, format, bytesMax).values(stored, bytesMax).byName(), name -> false);
+                secretsIn(table, application), memory::add);
+        FileValueCollector file = FlagdFile.read(text, format, limits).values(stored, limits);
+        return new FileContent(application.stored(file.byName(), name -> false), Collections.emptySortedSet(),
+                leftOut(file, options));
+    }
+
+    /** @throws Problem if the file has parts that can't be imported, and the client has not asked to skip them */
+    private static List<CodedViolation> leftOut(FileValueCollector file, ImportOptions options) {
+        List<CodedViolation> parts = file.leftOut().stream().limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList();
+        if (!parts.isEmpty() && !options.skipsRefused()) {
+            throw parts.stream().anyMatch(it -> it.reason().is(ReasonCode.NAME_TOO_LONG)) ? Problem.notImported(true, parts)
+                    : Problem.invalid(parts);
+        }
+        return parts;
     }
 
     /**
      * A file without values is rejected, unless it is <code>{}</code>: it can come from a mistyped file name
      * or a failed export, and would remove all properties in mode replace.
      */
-    private FileContent read(FileFormat format, String text, ImportOptions options) {
+    private FileContent read(FileFormat format, String text, ImportOptions options, FileLimits limits) {
         NonConfigFileDetector.rejectText(text, format);
         Predicate<String> isSecret = new ImportedSecrets(client.state().table(), names, Map.of())::isSecret;
-        FileValueCollector file = format.read(text, client.validator().limits().importBytes());
-        List<CodedViolation> otherObjects = file.otherObjects().stream().limit(WriteValidator.IMPORT_VIOLATIONS_MAX)
-                .map(it -> it.at("body")).toList();
-        if (!otherObjects.isEmpty() && !options.skipsRefused()) {
-            throw Problem.invalid(otherObjects);
-        }
+        FileValueCollector file = format.read(text, limits);
+        List<CodedViolation> leftOut = leftOut(file, options);
         List<ApplicationBuild> running = options.application().running(builds.get());
         options.application().requireOneApplication(running);
         String missing = options.application().missingProfile(file.byName().keySet(), running);
@@ -262,7 +273,7 @@ public final class PropertyFiles {
             throw Problem.invalid("body", ReasonCode.FILE_FOR_SOME_PROFILES.of());
         }
         return new FileContent(values, file.variables().stream().map(options.application()::stored)
-                .filter(it -> values.get(it) != null).collect(Collectors.toCollection(TreeSet::new)), otherObjects);
+                .filter(it -> values.get(it) != null).collect(Collectors.toCollection(TreeSet::new)), leftOut);
     }
 
     /**
@@ -312,6 +323,10 @@ public final class PropertyFiles {
         if (seen >= 0 && !state.reaches(seen)) {
             return repeated(file, request, state);
         }
+        if (file.options().replaces()) {
+            request.memory().add(MemoryEstimates.ofWritten(
+                    state.table().after(file.options().prefix(), null).filter(it -> !file.values().containsKey(it.name()))));
+        }
         return overrideSearch.replacedBy(file, state)
                 .flatMap(overrides -> draft(file, state, seen < 0 ? state.revision() : seen, Map.of(), overrides))
                 .flatMap(this::write);
@@ -352,7 +367,7 @@ public final class PropertyFiles {
                 .onFailure(it -> it instanceof Refused && !file.options().skipsRefused()
                         && diff.withoutHalves(client, usageAnalyzer).changes().size() < diff.changes().size())
                 .transform(refused -> Problem.notImported(false, CodedExceptions.violationsOf(refused)))
-                .flatMap(completed -> response(completed, draft));
+                .flatMap(completed -> file.request().memory().run(() -> response(completed, draft)));
     }
 
     /**

@@ -18,9 +18,9 @@ import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
-import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.RestoreWrite;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
@@ -31,17 +31,20 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
  * its size.
  */
 public final class BackupOperations {
-    private final Responses responses;
+
+    /** A node that has data does not check the values of a larger backup, because it may have no memory for both. */
+    private static final int BESIDE_DATA_BYTES_MAX = 8 << 20;
+
     private final ConfigClient client;
 
     private final WriteResponses writeResponses;
     private final Predicate<StoredToken> isValid;
 
     /** @param isValid whether this node accepts the holders of a token */
-    public BackupOperations(Responses responses, ConfigClient client, WriteResponses writeResponses,
+    public BackupOperations(ConfigClient client, WriteResponses writeResponses,
             Predicate<StoredToken> isValid) {
         this.isValid = isValid;
-        this.responses = responses;
+
         this.client = client;
 
         this.writeResponses = writeResponses;
@@ -54,7 +57,10 @@ public final class BackupOperations {
             throw Problem.conflict("This node has only the properties of its application. Take the backup from a member");
         }
         return Caller.of(call).audited("take a backup", client.backup(call.readOptions())
-                .flatMap(backup -> responses.large(call, Caller.of(call).accountFor(""), () -> file(backup))));
+                .flatMap(backup -> {
+                    call.memory().markAsBackup();
+                    return call.memory().compute(MemoryEstimates.ofBackup(backup), () -> file(backup));
+                }));
     }
 
     public Uni<ResponseBuilder> restore(ApiCall call) {
@@ -62,13 +68,13 @@ public final class BackupOperations {
         MediaTypes.sent(call.headers(), MediaTypes.OCTETS);
         WriteRequest request = WriteRequest.of(call, "dryRun", "await");
         call.throwIfInvalid();
-        byte[] sent = call.body();
-        Uni<ResponseBuilder> restored = Uni.createFrom().item(() -> read(sent))
+
+        Uni<ResponseBuilder> restored = Uni.createFrom().item(() -> read(call.takeBody()))
                 .runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
                 .flatMap(backup -> client
                         .write(request.write(new RestoreWrite(backup), request.transaction(null, List.of())))
                         .onFailure(OutcomeUnknown.class).transform(Problem::ofRestore)
-                        .flatMap(written -> restored(backup, request)));
+                        .flatMap(written -> call.memory().run(() -> restored(backup, request))));
         return request.isDryRun() ? restored : Caller.of(call).audited("restore a backup", restored);
     }
 
@@ -78,12 +84,30 @@ public final class BackupOperations {
                 .header("ETag", ETags.of(backup.revision()));
     }
 
-    private static Backup read(byte[] file) {
+    /** @throws Problem if no backup begins with these bytes */
+    public static void requireBeginning(byte[] firstBytes) {
         try {
+            Backup.requireBeginning(firstBytes);
+        } catch (MalformedStateException e) {
+            throw invalid(e);
+        }
+    }
+
+    
+    private Backup read(byte[] file) {
+        try {
+            Backup.requireIntact(file);
+            if (file.length > BESIDE_DATA_BYTES_MAX) {
+ client.writer().requireEmptyStore();
+ }
             return Backup.read(file);
         } catch (MalformedStateException e) {
-            throw Problem.invalid("body", "is not a valid backup: " + e.getMessage());
+            throw invalid(e);
         }
+    }
+
+    private static Problem invalid(MalformedStateException e) {
+        return Problem.invalid("body", "is not a valid backup: " + e.getMessage());
     }
 
     private Uni<ResponseBuilder> restored(Backup backup, WriteRequest request) {

@@ -29,23 +29,26 @@ import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.PageCursor;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Reads the history: who changed what, when and why, and how two revisions differ. */
 public final class HistoryReads {
-    private final Responses responses;
+
     private final ConfigClient client;
     private final Node node;
     private final NameRules names;
 
-    public HistoryReads(Responses responses, ConfigClient client, Node node) {
+    public HistoryReads(ConfigClient client, Node node) {
         this.node = node;
-        this.responses = responses;
+
         this.client = client;
         this.names = client.validator().names();
     }
@@ -63,7 +66,7 @@ public final class HistoryReads {
                 throw Problem.notFound("There is no property " + name + ", and the history has none");
             }
             ObjectNode view = Json.object().put("name", name);
-            fill(view, state, before(cursor, revisions.stream()).map(it -> new Entry(it, List.of(), null)), limit,
+            fill(call, view, state, before(cursor, revisions.stream()).map(it -> new Entry(it, List.of(), null)), limit,
                     it -> withMaker(PropertyViews.propertyRevision(it.revision, names), it.revision, state));
             if (planned != null) {
                 view.set("planned", PropertyViews.planned(planned, names));
@@ -90,13 +93,15 @@ public final class HistoryReads {
                     .filter(it -> !it.at().isBefore(since) && it.at().isBefore(until))
                     .map(it -> Entry.of(it, selection, caller.rights(), state))
                     .filter(it -> it.isIn(selection));
-            fill(view, state, revisions, limit, entry -> view(entry, state));
+            fill(call, view, state, revisions, limit, entry -> view(entry, state));
             return Responses.ok(view);
         });
     }
 
+    /** On a worker thread, because a search can pass through the whole history. */
     private Uni<ClientVisibleState> read(ApiCall call, PropertySelection selection) {
-        return client.read(call.readOptions()).map(selection::narrow);
+        return client.read(call.readOptions()).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()))
+                .map(selection::narrow);
     }
 
     private static Instant time(ApiCall call, String name, Instant otherwise) {
@@ -119,6 +124,7 @@ public final class HistoryReads {
             if (entry == null || !entry.isIn(selection)) {
                 throw Problem.notFound("Revision " + revision + " has changed none of the properties that you asked for");
             }
+            call.memory().add(entry.memoryBytes());
             return Responses.ok(view(entry, state));
         });
     }
@@ -130,7 +136,7 @@ public final class HistoryReads {
         if (call.get("from") == null) {
             call.checks().addViolation("from", "is required: the first revision");
         }
-        return read(call, selection).flatMap(state -> {
+        return read(call, selection).map(state -> {
             long from = Objects.requireNonNull(first);
             long to = second == null ? state.revision() : second;
             if (Math.max(from, to) > state.revision()) {
@@ -138,9 +144,8 @@ public final class HistoryReads {
             }
             List<PropertyChange> changes = state.diff(from, to, selection.prefix(), names::isSecret).stream()
                     .filter(it -> selection.has(it.name())).toList();
-            return responses.ofSize(PropertyViews.sizeBytes(changes, names), call,
-                    Caller.of(call).accountFor(selection.prefix()),
-                    () -> difference(from, to, changes));
+            call.memory().add(MemoryEstimates.ofShown(changes));
+            return difference(from, to, changes);
         });
     }
 
@@ -163,7 +168,7 @@ public final class HistoryReads {
      * Adds one page of revisions. If the oldest revisions are dropped between two requests, they are missing from the last
      * page.
      */
-    private void fill(ObjectNode view, ClientVisibleState state, Stream<Entry> newestFirst, int limit,
+    private void fill(ApiCall call, ObjectNode view, ClientVisibleState state, Stream<Entry> newestFirst, int limit,
             Function<Entry, ObjectNode> each) {
         view.put("revision", state.revision()).put("oldestRevision", state.oldestRevision());
         ArrayNode list = view.putArray("revisions");
@@ -174,6 +179,7 @@ public final class HistoryReads {
                 view.put("next", new PageCursor(last, "").toString());
                 return;
             }
+            call.memory().add(entry.memoryBytes());
             list.add(each.apply(entry));
             // Not a field of the revision, which is the same on all nodes.
             if (node instanceof MemberNode member && member.wasTried(entry.revision)) {
@@ -222,6 +228,11 @@ public final class HistoryReads {
             return new Entry(new Revision(whole.revision(), whole.by(), whole.at(), whole.comment(), changes), state
                     .planEvents(whole.revision()).stream().filter(it -> PlanOperations.isShown(it, selection, rights)).toList(),
                     isBelow ? proposal : null);
+        }
+
+        long memoryBytes() {
+            return MemoryEstimates.ofShown(revision.changes())
+                    + plans.stream().mapToLong(it -> MemoryEstimates.ofShown(it.plan().name(), it.plan().value())).sum();
         }
 
         boolean isIn(PropertySelection selection) {

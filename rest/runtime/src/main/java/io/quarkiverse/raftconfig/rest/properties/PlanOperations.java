@@ -7,6 +7,7 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -16,11 +17,14 @@ import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.CancelPlanWrite;
+import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Shows what is planned and what was dropped, and cancels plans. */
 public final class PlanOperations {
@@ -40,11 +44,12 @@ public final class PlanOperations {
     public Uni<ResponseBuilder> list(ApiCall call) {
         Caller caller = Caller.of(call);
         PropertySelection selection = caller.select(call.storedPrefix());
-        return client.read(call.readOptions()).map(state -> {
+        return client.read(call.readOptions()).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).map(state -> {
+            List<PlannedChange> plans = state.plans().stream().filter(it -> selection.has(it.name())).toList();
+            call.memory().add(plans.stream().mapToLong(it -> MemoryEstimates.ofShown(it.name(), it.value())).sum());
             ObjectNode view = Json.object().put("revision", state.revision());
             ArrayNode list = view.putArray("plans");
-            state.plans().stream().filter(it -> selection.has(it.name()))
-                    .forEach(it -> list.add(PropertyViews.planned(it, names)));
+            plans.forEach(it -> list.add(PropertyViews.planned(it, names)));
             ArrayNode dropped = view.putArray("dropped");
             state.droppedPlans().stream().filter(it -> isShown(it, selection, caller.rights())).limit(DROPPED_MAX)
                     .forEach(it -> dropped.add(PropertyViews.dropped(it, names)));

@@ -27,12 +27,15 @@ import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.ETags;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.PageCursor;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Reads properties: a list in pages, or one by name. */
 public final class PropertyReads {
@@ -52,10 +55,16 @@ public final class PropertyReads {
         PropertySelection selection = Caller.of(call).select(prefix);
         ReadOptions options = call.readOptions();
         // The cursor may be from another node, and this one may not have its revision yet.
-        Uni<ConfigTable> table = cursor == null ? client.read(options).map(state -> at(revision, selection.narrow(state)))
-                : client.read(ReadOptions.LOCAL.withMinRevision(cursor.revision()).withTimeout(options.timeout()))
+        Uni<ConfigTable> table = cursor == null ? read(options, revision).map(state -> at(revision, selection.narrow(state)))
+                : read(ReadOptions.LOCAL.withMinRevision(cursor.revision()).withTimeout(options.timeout()), cursor.revision())
                         .map(state -> selection.narrow(state).at(cursor.revision()));
-        return table.map(it -> page(call, selection, limit, cursor, it));
+        return table.flatMap(it -> page(call, selection, limit, cursor, it));
+    }
+
+    /** The properties of an earlier {@code revision} are computed from the history, so that continues on a worker thread. */
+    private Uni<ClientVisibleState> read(ReadOptions options, @Nullable Long revision) {
+        return revision == null ? client.read(options)
+                : client.read(options).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()));
     }
 
     public Uni<ResponseBuilder> get(ApiCall call, String name) {
@@ -63,7 +72,7 @@ public final class PropertyReads {
         MediaType type = MediaTypes.accepted(call.headers(), MediaTypes.JSON, MediaTypes.TEXT);
         call.checks().name("name", name);
         Long revision = call.revision("revision");
-        return client.read(call.readOptions())
+        return read(call.readOptions(), revision)
                 .map(state -> found(name, at(revision, state.narrowedTo(name)), type, call.headers()));
     }
 
@@ -76,15 +85,22 @@ public final class PropertyReads {
         return state.at(revision);
     }
 
-    private ResponseBuilder page(ApiCall call, PropertySelection selection, int limit, @Nullable PageCursor cursor,
+    private Uni<ResponseBuilder> page(ApiCall call, PropertySelection selection, int limit, @Nullable PageCursor cursor,
             ConfigTable table) {
-        String etag = ETags.of(table.revision());
         if (ETags.name(call.headers().getRequestHeader("If-None-Match"), table.revision(), 0)) {
-            return Response.notModified().header("ETag", etag);
+            return Uni.createFrom().item(Response.notModified().header("ETag", ETags.of(table.revision())));
         }
-
         List<Property> properties = table.after(selection.prefix(), cursor == null ? null : cursor.after())
                 .filter(it -> selection.has(it.name())).limit(limit + 1L).toList();
+        // Without a look at each character, because this is the event loop.
+        long length = properties.stream().mapToLong(it -> it.value().length()).sum();
+        return call.memory().compute(MemoryEstimates.ofPage(properties.size(), length),
+                () -> page(call, selection, limit, table, properties));
+    }
+
+    /** @param properties one more than {@code limit} if there is a next page */
+    private ResponseBuilder page(ApiCall call, PropertySelection selection, int limit, ConfigTable table,
+            List<Property> properties) {
         ObjectNode view = Json.object().put("revision", table.revision());
         ArrayNode list = view.putArray("properties");
         // What is planned is shown with its property.
@@ -107,7 +123,7 @@ public final class PropertyReads {
             list.add(planned == null ? one : one.set("planned", PropertyViews.planned(planned, names)));
             bytes += PropertyViews.sizeBytes(property, names);
         }
-        ResponseBuilder response = Response.ok().type(MediaTypes.JSON).header("ETag", etag);
+        ResponseBuilder response = Response.ok().type(MediaTypes.JSON).header("ETag", ETags.of(table.revision()));
         if (properties.size() > list.size()) {
             String next = new PageCursor(table.revision(), properties.get(list.size() - 1).name()).toString();
             view.put("next", next);

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
@@ -56,7 +55,7 @@ public final class PropertyWrites {
         WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE_VALUES);
         ObjectNode body = isText
                 ? Json.object().put("value", TextDecoder.decode(call.body(), MediaTypes.charset(call.headers())))
-                : Json.readObject(call.body());
+                : call.anyJson();
         checks.knownFields(body, "", "comment", "value");
         String value = checks.text(body.get("value"), "value");
         if (value == null) {
@@ -82,11 +81,11 @@ public final class PropertyWrites {
         WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE_VALUES);
         request.rejectIfNoneMatch(call.checks());
         ObjectNode body = Json.object();
-        UnaryOperator<String> stored = call.storedNames();
-        Json.readObject(call.body()).properties().forEach(field -> body.set(stored.apply(field.getKey()), field.getValue()));
+        readOperations(call, 1, 0).properties().forEach(
+                field -> body.set(call.stored(RequestChecks.printable(field.getKey()), field.getKey()), field.getValue()));
         Caller.of(call).require(Right.WRITE, body.properties().stream().map(Map.Entry::getKey).toList());
         List<Change> changes = changes(body, call.checks());
-        String prefix = stored.apply("");
+        String prefix = call.stored("");
         call.throwIfInvalid();
         return write(request,
                 transaction(request, null, changes).expecting(request.matchedRevision()).withExpectedPrefix(prefix),
@@ -95,20 +94,33 @@ public final class PropertyWrites {
 
     /** Makes one of two lists of changes, depending on conditions. */
     public Uni<ResponseBuilder> transact(ApiCall call) {
-        ObjectNode json = call.json();
+        MediaTypes.sent(call.headers(), MediaTypes.JSON);
+        ObjectNode json = readOperations(call, TransactionBody.ENTRIES_OF_OPERATION, TransactionBody.FIELDS);
         WriteRequest request = WriteRequest.of(call, WriteRequest.TRANSACTION);
         request.rejectIfNoneMatch(call.checks());
-        UnaryOperator<String> stored = call.storedNames();
-        TransactionBody body = TransactionBody.of(json, stored, call.checks());
+        String prefix = call.stored("");
+        TransactionBody body = TransactionBody.of(json, call::stored, call.checks());
         Caller.of(call).require(Right.READ, body.compare().stream().map(Compare::name).toList());
         Caller.of(call).require(Right.WRITE,
                 Stream.concat(body.success().stream(), body.failure().stream()).map(Change::name).toList());
         call.throwIfInvalid();
         Transaction transaction = transaction(request, body.comment(), body.success())
                 .comparing(body.compare(), body.failure()).expecting(request.matchedRevision())
-                .withExpectedPrefix(stored.apply(""));
+                .withExpectedPrefix(prefix);
         return write(request, transaction, completed -> writeResponses.changed(request, completed,
                 Json.object().put("succeeded", completed.applied().succeeded())));
+    }
+
+    /**
+     * Reads a body with compares and changes, and stops at the first one that exceeds the limit.
+     *
+     * @param entriesOfEach the fields and elements that one of them takes
+     * @param otherEntries those of the rest of the body
+     */
+    private ObjectNode readOperations(ApiCall call, int entriesOfEach, int otherEntries) {
+        int max = client.validator().limits().transactionOperations();
+        return Json.readObject(call.body(), (int) Math.min(Integer.MAX_VALUE, (long) entriesOfEach * max + otherEntries),
+                () -> client.validator().tooManyOperations("more than " + max));
     }
 
     private static Expectation expectation(WriteRequest request) {
@@ -144,9 +156,10 @@ public final class PropertyWrites {
     /** @param response unless the write waits for an approval */
     private Uni<ResponseBuilder> write(WriteRequest request, Transaction transaction,
             Function<CompletedWrite, Uni<ResponseBuilder>> response) {
-        return client.write(request.write(ChangeWrite.KIND, transaction)).flatMap(completed -> completed.proposal() == null
-                ? response.apply(completed)
-                : writeResponses.proposed(request, completed, Json.object()));
+        return client.write(request.write(ChangeWrite.KIND, transaction))
+                .flatMap(completed -> request.memory().run(() -> completed.proposal() == null
+                        ? response.apply(completed)
+                        : writeResponses.proposed(request, completed, Json.object())));
     }
 
     private Uni<ResponseBuilder> written(CompletedWrite completed, WriteRequest request) {

@@ -32,6 +32,7 @@ import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
@@ -55,7 +56,6 @@ public final class ProposalOperations {
     private static final String REJECTED = "rejected";
     private static final String WITHDRAWN = "withdrawn";
 
-    private final Responses responses;
     private final WriteResponses writeResponses;
     private final ConfigClient client;
     private final Node node;
@@ -63,11 +63,11 @@ public final class ProposalOperations {
     private final Function<String, Uni<?>> requireStopped;
 
     /** @param requireStopped fails while the application with that name runs */
-    public ProposalOperations(Responses responses, WriteResponses writeResponses, ConfigClient client, Node node,
+    public ProposalOperations(WriteResponses writeResponses, ConfigClient client, Node node,
             Function<String, Uni<?>> requireStopped) {
         this.requireStopped = requireStopped;
         this.node = node;
-        this.responses = responses;
+
         this.writeResponses = writeResponses;
         this.client = client;
         this.names = client.validator().names();
@@ -79,8 +79,8 @@ public final class ProposalOperations {
         Predicate<Proposal> isShown = it -> isReadable(it, rights) && it.isBelow(prefix);
         return client.read(call.readOptions()).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(state -> {
             List<Proposal> open = state.proposals().stream().filter(isShown).toList();
-            long size = open.stream().mapToLong(it -> sizeBytes(it, state)).sum();
-            return responses.ofSize(size, call, Caller.of(call).accountFor(prefix), () -> {
+            long bytes = open.stream().mapToLong(it -> MemoryEstimates.ofShown(state.differenceOf(it).changes())).sum();
+            return call.memory().compute(bytes, () -> {
                 ObjectNode view = Json.object().put("revision", state.revision());
                 ArrayNode list = view.putArray("proposals");
                 open.forEach(it -> list.add(withFailedTrial(PropertyViews.proposal(it, state, names), it.revision())));
@@ -90,10 +90,6 @@ public final class ProposalOperations {
                 return Responses.ok(view);
             });
         });
-    }
-
-    private long sizeBytes(Proposal proposal, ClientVisibleState state) {
-        return PropertyViews.sizeBytes(state.differenceOf(proposal).changes(), names);
     }
 
     private static Optional<ObjectNode> ended(Proposal.Ended ended) {
@@ -134,23 +130,28 @@ public final class ProposalOperations {
             caller.requireAdmin("a trial that leaves out applications");
         }
         long number = Objects.requireNonNull(named);
-        return client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())).flatMap(state -> {
-            Proposal proposal = approvable(number, prefix, caller, state);
-            Transaction approval = request.transaction(comment(proposal), List.of())
-                    .expecting(request.matchedRevision()).withExpectedPrefix(prefix);
-            String lasts = proposal.options().trial();
-            TrialReport trial = lasts == null ? null
-                    : new TrialReport(Objects.requireNonNull(RequestTimeout.duration(lasts)), leaveOut, acceptsUnjudged,
-                            call.context(), sendsEvents);
-            // Durations begin with the approval, or after its trial.
-            WriteRequest whole = request.with(trial,
-                    ScheduleParameters.read(proposal.options().begins(), proposal.options().ends(), new RequestChecks()));
-            String retired = state.proposal(number) == null ? null : proposal.retires();
-            Uni<?> stopped = retired == null ? Uni.createFrom().voidItem() : requireStopped.apply(retired);
-            return stopped
-                    .chain(() -> client.write(whole.write(new ApprovalWrite(number), approval).with(Write.Option.AFTER_READ)))
-                    .flatMap(completed -> writeResponses.changed(whole, completed, Json.object()));
-        }).onFailure(RevisionMismatch.class)
+        return client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft()))
+                .plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(state -> {
+                    Proposal proposal = approvable(number, prefix, caller, state);
+                    call.memory().add(MemoryEstimates.ofWritten(state.differenceOf(proposal).changes()));
+                    Transaction approval = request.transaction(comment(proposal), List.of())
+                            .expecting(request.matchedRevision()).withExpectedPrefix(prefix);
+                    String lasts = proposal.options().trial();
+                    TrialReport trial = lasts == null ? null
+                            : new TrialReport(Objects.requireNonNull(RequestTimeout.duration(lasts)), leaveOut, acceptsUnjudged,
+                                    call.context(), sendsEvents);
+                    // Durations begin with the approval, or after its trial.
+                    WriteRequest whole = request.with(trial,
+                            ScheduleParameters.read(proposal.options().begins(), proposal.options().ends(),
+                                    new RequestChecks()));
+                    String retired = state.proposal(number) == null ? null : proposal.retires();
+                    Uni<?> stopped = retired == null ? Uni.createFrom().voidItem() : requireStopped.apply(retired);
+                    return stopped
+                            .chain(() -> client
+                                    .write(whole.write(new ApprovalWrite(number), approval).with(Write.Option.AFTER_READ)))
+                            .flatMap(completed -> call.memory()
+                                    .run(() -> writeResponses.changed(whole, completed, Json.object())));
+                }).onFailure(RevisionMismatch.class)
                 .transform(mismatch -> Problem.of(mismatch).because(ReasonCode.PROPOSAL_OUTDATED.of(number)));
     }
 

@@ -7,13 +7,14 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
@@ -48,7 +49,7 @@ public final class RollbackOperations {
         if (named == null && body.has("prefix")) {
             checks.addViolation("prefix", "must not be null");
         }
-        String prefix = call.stored(checks.limited("prefix", named == null ? "" : named, PropertyName.BYTES_MAX));
+        String prefix = call.stored("prefix", checks.prefix(named == null ? "" : named));
         String comment = checks.comment(body);
         Caller.of(call).requireWriteBelow(prefix);
         call.throwIfInvalid();
@@ -57,8 +58,15 @@ public final class RollbackOperations {
                 request.commentOrDefault(request.commentOr(comment), RollbackWrite.defaultComment(toRevision)), List.of());
         Write write = request.write(new RollbackWrite(toRevision, prefix),
                 transaction.expecting(request.matchedRevision()).withExpectedPrefix(prefix));
-        // The response may be as large as an import.
-        return client.write(write).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()))
+        // A small request can change as much as an import.
+        return Uni.createFrom().deferred(() -> {
+            ClientVisibleState state = client.state().narrowedTo(prefix);
+            if (toRevision <= state.revision() && state.reaches(toRevision)) {
+                call.memory().add(MemoryEstimates.ofWritten(state.diff(toRevision, state.revision(), prefix)));
+            }
+            return client.write(write);
+        }).runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
+                .plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()))
                 .flatMap(completed -> completed.proposal() == null
                         ? response(completed, toRevision, request)
                         : writeResponses.proposed(request, completed, Json.object()));

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.UnaryOperator;
+import java.util.function.BinaryOperator;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
@@ -29,17 +30,20 @@ import io.quarkiverse.raftconfig.rest.http.RequestChecks;
  */
 record TransactionBody(List<Compare> compare, List<Change> success, List<Change> failure, @Nullable String comment) {
 
-    /** @param stored returns the stored form of a name in the body */
-    static TransactionBody of(ObjectNode body, UnaryOperator<String> stored, RequestChecks checks) {
-        body.findParents("name").stream().filter(it -> it.path("name").isTextual())
-                .forEach(it -> ((ObjectNode) it).put("name", stored.apply(it.path("name").textValue())));
+    /** Of the body. */
+    static final int FIELDS = 4;
+    /** A compare or a change is an element with two fields. */
+    static final int ENTRIES_OF_OPERATION = 3;
+
+    /** @param stored returns the stored form of a name in the body, as {@link ApiCall#stored(String, String)} does */
+    static TransactionBody of(ObjectNode body, BinaryOperator<String> stored, RequestChecks checks) {
         List<Compare> compare = new ArrayList<>();
         List<Change> success = new ArrayList<>();
         List<Change> failure = new ArrayList<>();
         checks.knownFields(body, "", "comment", "compare", "failure", "success");
-        each(body, "compare", checks, (field, element) -> addCompare(compare, field, element, checks));
-        each(body, "success", checks, (field, element) -> addChange(success, field, element, checks));
-        each(body, "failure", checks, (field, element) -> addChange(failure, field, element, checks));
+        each(body, "compare", stored, checks, (field, element) -> addCompare(compare, field, element, checks));
+        each(body, "success", stored, checks, (field, element) -> addChange(success, field, element, checks));
+        each(body, "failure", stored, checks, (field, element) -> addChange(failure, field, element, checks));
         if (success.isEmpty() && failure.isEmpty() && compare.isEmpty()) {
             checks.addViolation("success", "must have a change");
         }
@@ -53,7 +57,8 @@ record TransactionBody(List<Compare> compare, List<Change> success, List<Change>
         return compare.stream().anyMatch(it -> it.name().equals(name) && !(it.expectation() instanceof Expectation.None));
     }
 
-    private static void each(ObjectNode body, String name, RequestChecks checks, BiConsumer<String, JsonNode> element) {
+    private static void each(ObjectNode body, String name, BinaryOperator<String> stored, RequestChecks checks,
+            BiConsumer<String, JsonNode> element) {
         JsonNode list = body.path(name);
         if (!list.isArray() && !list.isMissingNode()) {
             checks.addViolation(name, "must be a list");
@@ -62,7 +67,8 @@ record TransactionBody(List<Compare> compare, List<Change> success, List<Change>
         for (int i = 0; i < list.size(); i++) {
             String field = name + "[" + i + "]";
             JsonNode one = list.path(i);
-            if (one.isObject() && one.path("name").isTextual()) {
+            if (one instanceof ObjectNode object && one.path("name").isTextual()) {
+                object.put("name", stored.apply(field + ".name", one.path("name").textValue()));
                 checks.name(field + ".name", one.path("name").textValue());
                 element.accept(field, one);
             } else {

@@ -52,7 +52,13 @@ public final class TrialReport {
         this.context = request.vertx().getOrCreateContext();
         this.sendsEvents = sendsEvents;
         request.put(KEY, this);
-        request.addEndHandler(ended -> trial.takeBack());
+        // A large request comes here on a worker thread, and its client may have left meanwhile.
+        context.runOnContext(on -> {
+            request.addEndHandler(ended -> trial.takeBack());
+            if (request.response().closed()) {
+                trial.takeBack();
+            }
+        });
     }
 
     TrialBeforeWrite trial() {
@@ -77,12 +83,8 @@ public final class TrialReport {
             }
             sent = step;
             sentNanos = now;
-            response.write(event("step", step));
+            response.write(Buffer.buffer("event: step\ndata: ").appendBytes(Json.bytes(step)).appendString("\n\n"));
         }
-    }
-
-    private static Buffer event(String name, ObjectNode data) {
-        return Buffer.buffer("event: " + name + "\ndata: ").appendBytes(Json.bytes(data)).appendString("\n\n");
     }
 
     /** How far the trial is, and what the instances say. */
@@ -115,9 +117,8 @@ public final class TrialReport {
         return Uni.createFrom().emitter(emitter -> report.context.runOnContext(on -> {
             HttpServerResponse to = request.response();
             if (to.headWritten() && !to.closed()) {
-                ObjectNode result = Json.object().put("status", response.getStatus());
-                result.set("body", Json.readObject((byte[]) response.getEntity()));
-                to.write(event("result", result));
+                to.write(Buffer.buffer("event: result\ndata: {\"status\":" + response.getStatus() + ",\"body\":")
+                        .appendBytes((byte[]) response.getEntity()).appendString("}\n\n"));
                 emitter.complete(Response.ok().build());
             } else {
                 emitter.complete(response);

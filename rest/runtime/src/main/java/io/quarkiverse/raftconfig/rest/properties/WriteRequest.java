@@ -19,6 +19,8 @@ import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.ETags;
+import io.quarkiverse.raftconfig.rest.http.MemoryBudget;
+import io.quarkiverse.raftconfig.rest.http.MemoryClaim;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
@@ -39,7 +41,8 @@ import io.quarkiverse.raftconfig.writes.WriteSchedule;
  * @param ifMatch a revision, or {@link #ANY}; null if missing
  * @param isForNew whether the write is only for a property that does not exist ({@code If-None-Match: *})
  */
-public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMembers, boolean skipsApproval, boolean skipsTrial,
+public record WriteRequest(Caller caller, MemoryClaim memory, boolean isDryRun, boolean awaitsMembers, boolean skipsApproval,
+        boolean skipsTrial,
         Set<Write.Option> options,
         @Nullable String comment, RequestTimeout timeout, @Nullable TrialReport trial, WriteSchedule schedule,
         @Nullable Long ifMatch,
@@ -65,7 +68,9 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
 
     /** A dry run without conditions. */
     static WriteRequest rehearsal(TimeLimits limits) {
-        return new WriteRequest(new Caller("", Rights.ALL, null), true, false, false, false, Set.of(), null,
+        Caller caller = new Caller("", Rights.ALL, null);
+        return new WriteRequest(caller, new MemoryBudget(Long.MAX_VALUE).newClaim(caller::account), true, false, false, false,
+                Set.of(), null,
                 new RequestTimeout(limits.request(), System.nanoTime()), null, WriteSchedule.NOW, null, false, null);
     }
 
@@ -90,7 +95,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
         }
         String key = checks.matching(IDEMPOTENCY_KEY, "idempotencyKey", call.header("Idempotency-Key"),
                 "must be 1 to 255 printable ASCII characters");
-        return new WriteRequest(Caller.of(call), isDryRun,
+        return new WriteRequest(Caller.of(call), call.memory(), isDryRun,
                 supported.contains("await") && call.oneOf("await", "applied") != null,
                 supported.contains("approval") && call.oneOf("approval", "none") != null,
                 supported.contains("trial") && "none".equals(call.get("trial")),
@@ -158,7 +163,7 @@ public record WriteRequest(Caller caller, boolean isDryRun, boolean awaitsMember
 
     /** The same request, with the trial and the times of a proposal that it approves. */
     WriteRequest with(@Nullable TrialReport newTrial, WriteSchedule newSchedule) {
-        return new WriteRequest(caller, isDryRun, awaitsMembers, skipsApproval, skipsTrial, options, comment, timeout,
+        return new WriteRequest(caller, memory, isDryRun, awaitsMembers, skipsApproval, skipsTrial, options, comment, timeout,
                 newTrial,
                 newSchedule, ifMatch, isForNew, idempotencyKey);
     }

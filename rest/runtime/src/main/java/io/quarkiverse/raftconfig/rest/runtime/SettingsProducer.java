@@ -23,6 +23,7 @@ import io.quarkiverse.raftconfig.rest.access.Roles;
 import io.quarkiverse.raftconfig.rest.applications.TokenSettings;
 import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
 import io.quarkiverse.raftconfig.rest.cluster.DiskSpace;
+import io.quarkiverse.raftconfig.rest.http.MemoryBudget;
 import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
@@ -87,6 +88,14 @@ public class SettingsProducer {
     @Singleton
     DiskSpace diskSpace() {
         return new DiskSpace(RaftConfigHolder.dataDirectory());
+    }
+
+    /** Tests replace it with a smaller one. */
+    @Produces
+    @Singleton
+    @DefaultBean
+    MemoryBudget memoryBudget() {
+        return new MemoryBudget(Runtime.getRuntime().maxMemory());
     }
 
     /** Tests replace them with shorter ones. */

@@ -44,6 +44,11 @@ final class SpringListMerger {
         List<SortedMap<String, String>> whole = new ArrayList<>();
         SortedMap<String, String> elements = new TreeMap<>();
         for (SortedMap<String, String> source : sources) {
+            if (source.isEmpty()) {
+                // A request can name a thousand profiles.
+                whole.add(source);
+                continue;
+            }
             Set<String> replaced = new HashSet<>();
             Set<String> withElements = new HashSet<>();
             source.keySet().forEach(name -> {

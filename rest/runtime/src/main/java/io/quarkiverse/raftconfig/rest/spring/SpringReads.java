@@ -7,7 +7,6 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import jakarta.ws.rs.core.MediaType;
@@ -27,9 +26,9 @@ import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
-import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -57,14 +56,13 @@ public final class SpringReads {
         CURRENT
     }
 
-    private final Responses responses;
     private final ConfigClient client;
     private final NameRules names;
     private final OverrideResolver overrideResolver;
     private final ReadOptions confirmed;
 
-    public SpringReads(Responses responses, ConfigClient client, OverrideResolver overrideResolver) {
-        this.responses = responses;
+    public SpringReads(ConfigClient client, OverrideResolver overrideResolver) {
+
         this.client = client;
         this.names = client.validator().names();
         this.overrideResolver = overrideResolver;
@@ -79,6 +77,7 @@ public final class SpringReads {
         if (sources.labels().size() > LABELS_MAX) {
             throw Problem.invalid("label", "must have at most " + LABELS_MAX + " prefixes");
         }
+        sources.prefixes().forEach(prefix -> call.checks().shortName("label", prefix));
         List<PropertySelection> selections = sources.prefixes().stream().map(Caller.of(call)::select).toList();
         MediaType type = MediaTypes.accepted(call.headers(), MediaTypes.JSON, SPRING);
         if (sources.labels().stream().anyMatch(it -> it.startsWith("%"))) {
@@ -90,17 +89,16 @@ public final class SpringReads {
                 : name -> true;
         ClientDialect dialect = type.equals(SPRING) ? ClientDialect.SPRING : ClientDialect.QUARKUS;
         Uni<ClientVisibleState> read = address == Address.CURRENT ? client.read(confirmed) : newest();
-        return read.plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(state -> {
+        return read.plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).map(state -> {
             List<String> unknown = address == Address.LENIENT ? List.of() : sources.unknownLabels(state.table(), isVisible);
             if (!unknown.isEmpty()) {
                 throw Problem.notFound("There are no properties below \"" + PropertyName.shortened(unknown, it -> it)
                         + "\". A label is the beginning of names, such as orders., and not a branch");
             }
+            call.memory().add(sources.prefixes().stream().flatMap(prefix -> state.table().after(prefix, null))
+                    .filter(it -> isVisible.test(it.name())).mapToLong(MemoryEstimates::ofShown).sum());
             ConfigTable shown = shown(state.table(), sources.prefixes(), isVisible);
-            Supplier<ResponseBuilder> response = () -> Response
-                    .ok(Json.bytes(sources.view(shown, dialect, address == Address.LENIENT)), type);
-            long size = shown.properties().values().stream().mapToLong(it -> it.name().length() + it.value().length()).sum();
-            return responses.ofSize(size, call, Caller.of(call).accountFor(""), response);
+            return Response.ok(Json.bytes(sources.view(shown, dialect, address == Address.LENIENT)), type);
         });
     }
 

@@ -5,13 +5,11 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.ConfigSnapshot;
-import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -26,6 +24,8 @@ import io.vertx.core.buffer.Buffer;
  */
 final class EventEncoder {
     private static final long CACHE_BYTES_MAX = 4 << 20;
+    /** Each connection keeps a copy of what its client has not read yet, so a larger change is encoded in parts. */
+    private static final long SHARED_BYTES_MAX = 128 << 10;
 
     private final NameRules rules;
     private final Map<Cached, Buffer> changes = new LinkedHashMap<>();
@@ -39,15 +39,32 @@ final class EventEncoder {
     }
 
     /**
+     * The event for a revision, in one part or in several. The parts may be shared, so they must not be changed.
+     *
      * @param revision with changes to names with the prefix of {@code selection} only
-     * @return shared, so it must not be changed
      */
-    Buffer change(Revision revision, PropertySelection selection) {
+    Iterator<Buffer> change(Revision revision, PropertySelection selection) {
         List<PropertyChange> selected = !selection.isFiltered() ? revision.changes()
                 : revision.changes().stream().filter(it -> selection.has(it.name())).toList();
-        if (selected.size() < revision.changes().size()) {
-            return change(new Revision(revision.revision(), revision.by(), revision.at(), revision.comment(), selected));
+        if (selected.size() < revision.changes().size() || isLarge(selected)) {
+            String fields = new String(Json.bytes(PropertyViews.head(revision)), StandardCharsets.UTF_8);
+            return new Parts<>(
+                    head(Long.toString(revision.revision()), "change")
+                            .appendString(fields.substring(0, fields.length() - 1) + ",\"changes\":["),
+                    selected.iterator(), it -> PropertyViews.change(it, rules));
         }
+        return List.of(shared(revision, selection)).iterator();
+    }
+
+    private boolean isLarge(List<PropertyChange> changes) {
+        long bytes = 0;
+        for (Iterator<PropertyChange> left = changes.iterator(); left.hasNext() && bytes <= SHARED_BYTES_MAX;) {
+            bytes += PropertyViews.sizeBytes(List.of(left.next()), rules);
+        }
+        return bytes > SHARED_BYTES_MAX;
+    }
+
+    private Buffer shared(Revision revision, PropertySelection selection) {
         Cached key = new Cached(revision.revision(), selection.prefix());
         synchronized (changes) {
             Buffer cached = changes.get(key);
@@ -55,13 +72,9 @@ final class EventEncoder {
                 return cached;
             }
         }
-        Buffer event = change(revision);
+        Buffer event = event(Long.toString(revision.revision()), "change", PropertyViews.revision(revision, rules));
         cache(key, event);
         return event;
-    }
-
-    private Buffer change(Revision revision) {
-        return event(Long.toString(revision.revision()), "change", PropertyViews.revision(revision, rules));
     }
 
     private void cache(Cached key, Buffer event) {
@@ -96,42 +109,48 @@ final class EventEncoder {
         return Buffer.buffer(("id: " + id + "\nevent: " + type + "\ndata: ").getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Encodes a snapshot in parts, because it may be larger than the write queue of a connection should be. */
-    static final class WholeState {
+    /** @param clusterId empty if unknown */
+    Iterator<Buffer> snapshot(ConfigSnapshot state, PropertySelection selection, String clusterId) {
+        String revision = Long.toString(state.revision());
+        return new Parts<>(
+                head(revision, "snapshot").appendString("{\"revision\":" + revision + ",\"clusterId\":"
+                        + (clusterId.isEmpty() ? "null" : "\"" + clusterId + "\"") + ",\"properties\":["),
+                state.properties().values().stream().filter(it -> selection.has(it.name())).iterator(),
+                it -> PropertyViews.property(it, rules));
+    }
+
+    /** Encodes an event that ends with a list. It may be larger than the write queue of a connection should be. */
+    private static final class Parts<T> implements Iterator<Buffer> {
         private static final int PART_BYTES = 32 << 10;
 
-        private final NameRules rules;
-        private final Iterator<Property> left;
+        private final Iterator<T> left;
+        private final Function<T, ObjectNode> view;
         private Buffer part;
         private String separator = "";
         private boolean ended;
 
-        /** @param clusterId empty if unknown */
-        WholeState(ConfigSnapshot state, PropertySelection selection, String clusterId, NameRules rules) {
-            String revision = Long.toString(state.revision());
-            this.rules = rules;
-            this.left = state.properties().values().stream().filter(it -> selection.has(it.name())).iterator();
-            this.part = head(revision, "snapshot").appendString("{\"revision\":" + revision + ",\"clusterId\":"
-                    + (clusterId.isEmpty() ? "null" : "\"" + clusterId + "\"") + ",\"properties\":[");
+        /** @param beginning the event up to the first element of its list */
+        Parts(Buffer beginning, Iterator<T> elements, Function<T, ObjectNode> view) {
+            this.part = beginning;
+            this.left = elements;
+            this.view = view;
         }
 
-        /** Null after the last part. */
-        @Nullable
-        Buffer next() {
-            if (ended) {
-                return null;
-            }
+        @Override
+        public boolean hasNext() {
+            return !ended;
+        }
+
+        @Override
+        public Buffer next() {
             Buffer now = part;
             while (left.hasNext() && now.length() < PART_BYTES) {
-                now.appendString(separator).appendBytes(Json.bytes(PropertyViews.property(left.next(), rules)));
+                now.appendString(separator).appendBytes(Json.bytes(view.apply(left.next())));
                 separator = ",";
             }
-            if (!left.hasNext()) {
-                ended = true;
-                return now.appendString("]}\n\n");
-            }
+            ended = !left.hasNext();
             part = Buffer.buffer();
-            return now;
+            return ended ? now.appendString("]}\n\n") : now;
         }
     }
 }

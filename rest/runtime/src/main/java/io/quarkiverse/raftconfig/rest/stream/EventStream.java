@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.rest.stream;
 
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -9,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.compat.HttpInternals;
 import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
@@ -36,20 +37,21 @@ final class EventStream {
     private final WatchCursor watch;
     private final PropertySelection selection;
     private final EventEncoder encoder;
-    private final NameRules rules;
+
     private final StreamIntervals intervals;
     private final long expiresAtSeconds;
     private final AtomicBoolean woken = new AtomicBoolean();
     private final CompletableFuture<Void> end = new CompletableFuture<>();
 
-    private EventEncoder.@Nullable WholeState snapshot;
+    /** The rest of the event that is being written. */
+    private Iterator<Buffer> parts = Collections.emptyIterator();
     private long timer = -1;
     private long expiry = -1;
     private long hadRoomNanos = System.nanoTime();
 
     /** @param expiresAtSeconds when the credentials expire, in seconds since 1970, or {@link Long#MAX_VALUE} */
     EventStream(RoutingContext request, Context context, WatchCursor watch, PropertySelection selection, EventEncoder encoder,
-            NameRules rules, StreamIntervals intervals,
+            StreamIntervals intervals,
             long expiresAtSeconds) {
         this.request = request;
         this.response = request.response();
@@ -57,7 +59,7 @@ final class EventStream {
         this.watch = watch;
         this.selection = selection;
         this.encoder = encoder;
-        this.rules = rules;
+
         this.intervals = intervals;
         this.expiresAtSeconds = expiresAtSeconds;
     }
@@ -158,13 +160,8 @@ final class EventStream {
     }
 
     private @Nullable Buffer nextEvent() {
-        EventEncoder.WholeState state = snapshot;
-        if (state != null) {
-            Buffer part = state.next();
-            if (part != null) {
-                return part;
-            }
-            snapshot = null;
+        if (parts.hasNext()) {
+            return parts.next();
         }
         WatchEvent event = watch.next();
         while (selection.isFiltered() && event instanceof WatchEvent.Change change
@@ -172,10 +169,11 @@ final class EventStream {
             event = watch.next();
         }
         if (event instanceof WatchEvent.Snapshot opening) {
-            snapshot = new EventEncoder.WholeState(opening.state(), selection, watch.clusterId(), rules);
-            return nextEvent();
+            parts = encoder.snapshot(opening.state(), selection, watch.clusterId());
+            return parts.next();
         } else if (event instanceof WatchEvent.Change change) {
-            return encoder.change(change.revision(), selection);
+            parts = encoder.change(change.revision(), selection);
+            return parts.next();
         } else if (event instanceof WatchEvent.Reset reset) {
             return EventEncoder.reset(reset.oldestRevision());
         }
@@ -187,11 +185,11 @@ final class EventStream {
         write();
         if (end.isDone()) {
             return;
-        } else if (snapshot != null && watch.isCompacted()) {
-            // The snapshot shares its memory with the history only as long as the history keeps its revision.
+        } else if (parts.hasNext() && watch.isCompacted()) {
+            // The event shares its memory with the history only as long as the history keeps its revision.
             closeConnection();
         } else if (hasRoom()) {
-            if (snapshot == null) {
+            if (!parts.hasNext()) {
                 response.write(EventEncoder.bookmark(watch.revision()));
             }
         } else if (System.nanoTime() - hadRoomNanos >= TimeUnit.NANOSECONDS.convert(intervals.stuck())) {

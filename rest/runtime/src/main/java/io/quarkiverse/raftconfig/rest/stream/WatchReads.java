@@ -7,7 +7,6 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
@@ -34,15 +33,14 @@ public final class WatchReads {
     private final Responses responses;
     private final ConfigClient client;
     private final StreamIntervals intervals;
-    private final NameRules rules;
+
     private final EventEncoder encoder;
 
     public WatchReads(Responses responses, ConfigClient client, StreamIntervals intervals) {
         this.responses = responses;
         this.client = client;
         this.intervals = intervals;
-        this.rules = client.validator().names();
-        this.encoder = new EventEncoder(rules);
+        this.encoder = new EventEncoder(client.validator().names());
     }
 
     public Uni<ResponseBuilder> watch(ApiCall call) {
@@ -68,7 +66,7 @@ public final class WatchReads {
             RoutingContext request) {
         WatchCursor watch = client.open(parameters.ofOwners(selection.owners()), caller.accountFor(selection.prefix()));
         Context context = request.vertx().getOrCreateContext();
-        EventStream stream = new EventStream(request, context, watch, selection, encoder, rules, intervals,
+        EventStream stream = new EventStream(request, context, watch, selection, encoder, intervals,
                 caller.credentialsExpireAtSeconds());
         request.addEndHandler(ended -> stream.closed());
         return Uni.createFrom().completionStage(watch::begin)

@@ -10,18 +10,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /** The files that people have from other tools: {@code .env} files, manifests, and the output of other stores. */
 class OtherToolsFilesTest {
-    private static final long LIMIT = 1 << 20;
-
     @ParameterizedTest
     @ValueSource(strings = { "A=b c", "export A=b c\r\n", "\n  A = b c  \r\r", "A=\"b c\" # why", "A='b c'",
             "# A=1\nA=b c\t# why",
             "A=1\nA=b c", "A=b c\u00A0" })
     void allFormsOfAVariableAreTheSame(String text) {
-        FileValueCollector file = FileFormat.ENV.read(text, LIMIT);
+        FileValueCollector file = FileFormat.ENV.read(text, FileLimitsTest.limits());
 
         assertThat(file.byName()).isEqualTo(Map.of("A", "b c"));
         assertThat(file.variables()).containsExactly("A");
@@ -36,7 +34,7 @@ class OtherToolsFilesTest {
                 C="\\"1\\"\\n\\$\\d"
                 D= # empty
                 e.f=
-                """, LIMIT);
+                """, FileLimitsTest.limits());
 
         assertThat(file.byName())
                 .isEqualTo(Map.of("A", "#1$x#y\\n=", "B", "one\\n\ntwo", "C", "\"1\"\n$\\d", "D", "", "e.f", ""));
@@ -47,7 +45,8 @@ class OtherToolsFilesTest {
     @ValueSource(strings = { "canary", "B: canary", "export B=1 C=canary", "export B=1; export C=canary", "B=\"canary",
             "B='can'ary", "B=\u201ccanary\u201d" })
     void anInvalidLineIsNamedButNotQuoted(String line) {
-        assertThatThrownBy(() -> FileFormat.ENV.read("A=1\r\n" + line + "\r\n", LIMIT)).hasMessageContaining("line 2")
+        assertThatThrownBy(() -> FileFormat.ENV.read("A=1\r\n" + line + "\r\n", FileLimitsTest.limits()))
+                .hasMessageContaining("line 2")
                 .message().doesNotContain("canary");
     }
 
@@ -65,11 +64,11 @@ class OtherToolsFilesTest {
                         ---
                         {apiVersion: apps/v1, kind: Deployment, metadata: {name: orders}}
                         """,
-                LIMIT);
+                FileLimitsTest.limits());
 
         assertThat(file.byName()).isEqualTo(Map.of("STALL_SEATS", "9", "size", "1", "B_C", "2"));
         assertThat(file.variables()).containsExactly("B_C", "STALL_SEATS");
-        assertThat(file.otherObjects()).singleElement().extracting(CodedReason::message).asString()
+        assertThat(file.leftOut()).singleElement().extracting(CodedViolation::message).asString()
                 .startsWith("has the Deployment orders in document 2.");
     }
 
@@ -83,7 +82,8 @@ class OtherToolsFilesTest {
             """)
     void theOutputOfAnotherStoreIsRejected(String store, String text) {
         assertThatThrownBy(
-                () -> NonConfigFileDetector.rejectValues(FileFormat.JSON.read(text, LIMIT).byName(), text, FileFormat.JSON,
+                () -> NonConfigFileDetector.rejectValues(FileFormat.JSON.read(text, FileLimitsTest.limits()).byName(), text,
+                        FileFormat.JSON,
                         false))
                 .hasMessageContaining("is a response of " + store).message().doesNotContain("canary");
     }

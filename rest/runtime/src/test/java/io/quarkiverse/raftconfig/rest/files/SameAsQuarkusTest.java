@@ -144,7 +144,7 @@ class SameAsQuarkusTest {
     }
 
     private static SortedMap<String, String> imported(FileFormat format, String text) {
-        SortedMap<String, String> values = new TreeMap<>(format.read(text, 1 << 20).byName());
+        SortedMap<String, String> values = new TreeMap<>(format.read(text, FileLimitsTest.limits()).byName());
         values.values().removeIf(it -> it == null);
         return values;
     }

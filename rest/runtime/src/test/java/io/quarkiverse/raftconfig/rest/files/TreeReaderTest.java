@@ -62,6 +62,6 @@ class TreeReaderTest {
     }
 
     private static SortedMap<String, String> read(FileFormat format, String file) {
-        return format.read(file, 8 << 20).byName();
+        return format.read(file, FileLimitsTest.limits()).byName();
     }
 }

@@ -3,7 +3,10 @@ package io.quarkiverse.raftconfig.rest.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 
@@ -12,21 +15,36 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
+import io.vertx.core.buffer.Buffer;
 
-/** All watches of a prefix share the encoded events. */
+/** A watch needs little memory of its own, however large its events are. */
 class EventEncoderTest {
+    private final EventEncoder encoder = new EventEncoder(NameRules.DEFAULTS);
+
     @Test
-    void allWatchesShareTheEncodedChangeWhateverItsSize() {
-        EventEncoder texts = new EventEncoder(NameRules.DEFAULTS);
-        for (int length : new int[] { 1, 6 << 20, 1, 6 << 20 }) {
-            Revision revision = revision(length);
-            assertThat(texts.change(revision, PropertySelection.of("")))
-                    .isSameAs(texts.change(revision, PropertySelection.of("")));
-        }
+    void allWatchesShareASmallChange() {
+        Revision revision = revision(1);
+
+        assertThat(encoder.change(revision, PropertySelection.of("")).next())
+                .isSameAs(encoder.change(revision, PropertySelection.of("")).next());
     }
 
-    private static Revision revision(int valueLength) {
-        Property property = new Property("a", "x".repeat(valueLength), valueLength, 1, 1, "", Instant.EPOCH, null);
-        return new Revision(valueLength, "", Instant.EPOCH, null, List.of(new PropertyChange("a", null, property)));
+    @Test
+    void aLargeChangeIsEncodedInParts() {
+        Revision revision = revision(100);
+
+        List<Buffer> parts = new ArrayList<>();
+        encoder.change(revision, PropertySelection.of("")).forEachRemaining(parts::add);
+
+        assertThat(parts).allMatch(it -> it.length() < 100_000);
+        assertThat(parts.stream().map(Buffer::toString).collect(Collectors.joining())).isEqualTo(
+                "id: 100\nevent: change\ndata: " + PropertyViews.revision(revision, NameRules.DEFAULTS) + "\n\n");
+    }
+
+    private static Revision revision(int changes) {
+        return new Revision(changes, "", Instant.EPOCH, null,
+                IntStream.range(0, changes).mapToObj(i -> new PropertyChange("a" + i,
+                        null, new Property("a" + i, "x".repeat(60_000), changes, 1, 1, "", Instant.EPOCH, null))).toList());
     }
 }

@@ -1,0 +1,40 @@
+package io.quarkiverse.raftconfig.rest;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.RoutingContext;
+
+/** Ends a request that is rejected before its large body was read. Runs on the event loop of the request. */
+final class UnreadBody {
+    private static final long LINGER_MILLIS = 2_000;
+
+    private UnreadBody() {
+    }
+
+    /**
+     * Skips the rest of the body before it closes the connection, because many clients read the response only after they have
+     * sent their body. Call this before the response is written.
+     *
+     * @param hasRight whether the caller may use the route. Then it may send until it pauses for two seconds. Others get two
+     *        seconds in all
+     */
+    static void skipAndClose(RoutingContext context, boolean hasRight) {
+        HttpServerRequest request = context.request();
+        AtomicBoolean isSending = new AtomicBoolean();
+        if (!request.isEnded()) {
+ request.handler(chunk -> isSending.set(hasRight)).resume();
+ }
+        // Other requests may use the same connection of HTTP/2.
+        if (request.version() != HttpVersion.HTTP_2) {
+            context.response().putHeader("Connection", "close");
+            context.vertx().setPeriodic(LINGER_MILLIS, timer -> {
+                if (!isSending.getAndSet(false) && (context.response().ended() || context.response().closed())) {
+                    context.vertx().cancelTimer(timer);
+                    request.connection().close();
+                }
+            });
+        }
+ }
+}

@@ -1,0 +1,122 @@
+package io.quarkiverse.raftconfig.rest.http;
+
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.writes.client.SharedPermits;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+
+/**
+ * The memory that one request needs, by the figures of {@link MemoryEstimates}. A request adds to its claim before it
+ * allocates,
+ * and keeps the claim until its response is sent. A <i>large</i> request counts towards the {@link MemoryBudget}, and does its
+ * work on worker threads. Thread-safe.
+ */
+public final class MemoryClaim {
+    /** Enough for a value of 40 KB, or for a page of a hundred properties. That takes about a millisecond. */
+    private static final long SMALL_BYTES_MAX = 256 << 10;
+
+    private final MemoryBudget budget;
+    private final Supplier<SharedPermits.Account> caller;
+    private SharedPermits.@Nullable Account account;
+    private long neededBytes;
+    private long countedBytes;
+    private boolean isBackup;
+    private boolean hasReservedRoom;
+    private boolean isRunning;
+    private boolean isAbandoned;
+
+    MemoryClaim(MemoryBudget budget, Supplier<SharedPermits.Account> caller) {
+        this.budget = budget;
+        this.caller = caller;
+    }
+
+    /** A backup or a restore may need the whole heap, and the first one is admitted beside any other requests. */
+    public synchronized void markAsBackup() {
+        isBackup = true;
+        hasReservedRoom = hasReservedRoom || budget.reservedRoom.tryAcquire();
+    }
+
+    /** @throws LimitExceeded if other requests leave too little memory, or if the heap is too small for this one */
+    public synchronized void add(long bytes) {
+        neededBytes += bytes;
+        if (!isLarge()) {
+            return;
+        }
+        long bytesMax = isBackup ? budget.heapBytes : budget.heapBytes / 2;
+        if (neededBytes > bytesMax) {
+            throw new LimitExceeded(LimitExceeded.Kind.TOO_LARGE,
+                    "This request needs more than " + (bytesMax >> 20) + " MiB of memory, and this node has a heap of "
+                            + (budget.heapBytes >> 20) + " MiB. "
+                            + (isBackup ? "Enlarge the heap" : "Split the request, or enlarge the heap"));
+        }
+        if (account == null) {
+            account = caller.get();
+        }
+        long more = Math.min(neededBytes, budget.countedBytesMax()) - countedBytes;
+        if (isAbandoned) {
+            throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, "The client has closed the connection");
+        } else if (hasReservedRoom) {
+            budget.bytes.acquire(account, more);
+        } else if (more > 0 && !budget.bytes.tryAcquire(account, more)) {
+            throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS,
+                    "Other large requests use the memory that this node has for them. Retry later");
+        }
+        countedBytes += more;
+    }
+
+    /** Does {@code work} on this thread, or on a worker thread if the request is large. */
+    public <T> Uni<T> run(Supplier<Uni<? extends T>> work) {
+        Uni<T> result = Uni.createFrom().deferred(work);
+        return isLarge() ? result.runSubscriptionOn(Infrastructure.getDefaultWorkerPool()) : result;
+    }
+
+    /** Adds {@code bytes}, and then computes {@code result} as {@link #run} does. */
+    public <T> Uni<T> compute(long bytes, Supplier<T> result) {
+        add(bytes);
+        return run(() -> Uni.createFrom().item(result.get()));
+    }
+
+    private synchronized boolean isLarge() {
+        return neededBytes > SMALL_BYTES_MAX;
+    }
+
+    /**
+     * Keeps the memory until {@code operation} has ended, even if its client leaves before: work on other threads goes on then.
+     * A large request ends at its next {@link #add} in that case.
+     */
+    public <T> Uni<T> keptDuring(Uni<T> operation) {
+        return operation.onSubscription().invoke(this::begin).onTermination().invoke(this::release).memoize().indefinitely()
+                .onCancellation().invoke(this::abandon);
+    }
+
+    private synchronized void begin() {
+        isRunning = true;
+    }
+
+    private synchronized void abandon() {
+        isAbandoned = true;
+    }
+
+    /** For a request that has ended before its operation began. */
+    public synchronized void releaseUnlessRunning() {
+        if (!isRunning) {
+            release();
+        }
+    }
+
+    private synchronized void release() {
+        isAbandoned = true;
+        if (account != null) {
+            budget.bytes.release(account, countedBytes);
+            countedBytes = 0;
+        }
+        if (hasReservedRoom) {
+            hasReservedRoom = false;
+            budget.reservedRoom.release();
+        }
+    }
+}

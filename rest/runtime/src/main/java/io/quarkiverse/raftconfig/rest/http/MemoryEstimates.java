@@ -1,0 +1,91 @@
+package io.quarkiverse.raftconfig.rest.http;
+
+import java.util.Collection;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.properties.state.Backup;
+
+/**
+ * How many bytes of heap the parts of a request take at its peak, with all their copies. The figures are rounded up from the
+ * live heap of the ready-made store during single requests (ADR 0125).
+ */
+public final class MemoryEstimates {
+    /** A key, a value, a list or a mapping in the tree of a file. */
+    public static final int NODE = 200;
+    /** A level of a name in the tree of an exported YAML file. */
+    public static final int EXPORTED_LEVEL = 400;
+    private static final int BODY_COPIES = 5;
+    private static final int TEXT_COPIES = 3;
+    private static final int ESCAPE_BYTES_MAX = 6;
+    private static final int SHOWN_PROPERTY = 700;
+    private static final int WRITTEN_PROPERTY = 1_400;
+    /** Each index in a name makes two more names: that of its list, and that of its element. */
+    private static final int INDEX = 600;
+
+    private MemoryEstimates() {
+    }
+
+    /** The body itself, its text, and the buffers of its parser. */
+    public static long ofBody(long length) {
+        return BODY_COPIES * length;
+    }
+
+    /** A property that is compared with the store, checked, written and listed in the response. */
+    public static long ofWritten(String name, @Nullable String value) {
+        return WRITTEN_PROPERTY + ofName(name) + ofText(value);
+    }
+
+    /** As {@link #ofWritten(String, String)}, for stored properties that a write changes or removes. */
+    public static long ofWritten(Stream<Property> properties) {
+        return properties.mapToLong(it -> ofWritten(it.name(), it.value())).sum();
+    }
+
+    public static long ofWritten(Collection<PropertyChange> changes) {
+        return ofShown(changes) + (long) WRITTEN_PROPERTY * changes.size();
+    }
+
+    /** A property in a response. */
+    public static long ofShown(String name, @Nullable String value) {
+        return SHOWN_PROPERTY + ofName(name) + ofText(value);
+    }
+
+    public static long ofShown(@Nullable Property property) {
+        return property == null ? 0 : ofShown(property.name(), property.value()) + ofText(property.comment());
+    }
+
+    public static long ofShown(Collection<PropertyChange> changes) {
+        return changes.stream().mapToLong(it -> ofShown(it.before()) + ofShown(it.after())).sum();
+    }
+
+    /** @param length of the values, of which a page has at most {@link PropertyViews#PAGE_BYTES} */
+    public static long ofPage(int properties, long length) {
+        return (long) SHOWN_PROPERTY * properties + ESCAPE_BYTES_MAX * Math.min(length, PropertyViews.PAGE_BYTES);
+    }
+
+    /** The file and its buffer. */
+    public static long ofBackup(Backup backup) {
+        return 2 * backup.sizeBytes();
+    }
+
+    private static long ofName(String name) {
+        long bytes = ofText(name);
+        for (int at = name.indexOf('['); at >= 0; at = name.indexOf('[', at + 1)) {
+            bytes += INDEX;
+        }
+        return bytes;
+    }
+
+    /** In JSON and in exports, a control character takes up to six bytes, and any other character up to three. */
+    public static long ofText(@Nullable String text) {
+        long bytes = 0;
+        for (int i = 0; text != null && i < text.length(); i++) {
+            char c = text.charAt(i);
+            bytes += Character.isISOControl(c) ? ESCAPE_BYTES_MAX : c > '~' ? 3 : c == '"' || c == '\\' ? 2 : 1;
+        }
+        return TEXT_COPIES * bytes;
+    }
+}
