@@ -40,8 +40,26 @@ final class EffectiveValues {
         this.application = context.application;
     }
 
+    /** Returns one of the properties of {@link #read}, or fails. */
+    Json get(String name) {
+        String whole = name.replaceFirst("\\[\\d+]$", "");
+        List<Json> found = read(whole, !whole.equals(name)).list("properties");
+        return found.stream().filter(it -> it.text("name").equals(name)).findFirst().orElseThrow(() -> {
+            boolean hasOtherForm = found.stream().map(it -> it.text("name"))
+                    .anyMatch(it -> it.equals(whole) || it.startsWith(name + "["));
+            return new CommandFailure(ExitCode.NOT_FOUND, hasOtherForm
+                    ? application + " gets this list under other names. To see them, run list " + whole + " --effective."
+                    : "Nothing is stored for " + name + ", and " + application
+                            + " reports no value for it. It reports only the properties that it declares.");
+        });
+    }
+
     /** Returns {@code application}, {@code build} and {@code properties}, sorted by name. */
     Json read(String prefix) {
+        return read(prefix, prefix.contains("["));
+    }
+
+    private Json read(String prefix, boolean prefersElements) {
         Json build = build();
         Json schema = context.store()
                 .send(Request.get("applications", application, "schema").with("build", build.text("id")).withoutTimeout())
@@ -50,29 +68,42 @@ final class EffectiveValues {
             context.terminal().note(application + " does not report the values of its files, so only stored ones are shown.");
         }
         SortedMap<String, Json> byName = new TreeMap<>();
-        schema.list("deployed").stream().filter(it -> it.text("name").startsWith(prefix))
-                .forEach(it -> byName.put(it.text("name"), deployed(it, it)));
-        List<Json> stored = context.readPages(Request.get("applications", application, "effective").with("prefix", prefix)
-                .with("build", build.text("id")).withoutTimeout(), "properties", Integer.MAX_VALUE).list("properties");
-        for (Json property : stored) {
-            String name = OwnNames.withoutProfile(property.text("name"));
-            Json winner = property.at("shadowedBy");
-            Json known = byName.getOrDefault(name, Json.EMPTY.with("name", name).with("masked", true));
-            if (property.isTrue("effective") || property.has("rejectedBy")) {
-                byName.put(name, stored(name, property));
-            } else if (winner.isMissing()) {
-                // The name is protected there, or a trial has replaced its value for a while.
-                byName.put(name, Json.EMPTY.with("name", name).with("masked", true).with("origin", "unknown")
-                        .with("source", "an unknown source").with("overrides", property.text("name")));
-            } else if (!winner.text("source").equals("raft-config")) {
-                Json used = ValueFormat.isLogFilter(winner, name) ? logFilter(name, winner) : deployed(known, winner);
-                byName.put(name, used.with("overrides", property.text("name")));
-            }
+        CollectionForms forms = new CollectionForms(schema);
+        for (Json value : schema.list("deployed")) {
+            byName.put(value.text("name"), deployed(value, value));
+            forms.addDeployed(value.text("name"), value);
         }
+        Request stored = Request.get("applications", application, "effective").with("prefix", forms.widen(prefix))
+                .with("build", build.text("id")).withoutTimeout();
+        context.readPages(stored, "properties", Integer.MAX_VALUE).list("properties").forEach(it -> add(it, byName, forms));
+        byName.keySet().removeAll(forms.superseded(byName, prefersElements));
+        byName.keySet().removeIf(name -> !name.startsWith(prefix));
         build.at("restartPending").texts("names")
                 .forEach(name -> byName.computeIfPresent(name, (same, it) -> it.with("restartPending", true)));
         return Json.EMPTY.with("application", application).with("build", build.text("id")).with("properties",
                 List.copyOf(byName.values()));
+    }
+
+    /** Adds a stored property, or the value that the application gets in its place. */
+    private void add(Json property, SortedMap<String, Json> byName, CollectionForms forms) {
+        String name = OwnNames.withoutProfile(property.text("name"));
+        Json winner = property.at("shadowedBy");
+        if (property.isTrue("effective") || property.has("rejectedBy")) {
+            byName.put(name, stored(name, property));
+            forms.addStored(name, property);
+        } else if (winner.isMissing()) {
+            // The name is protected there, or a trial has replaced its value for a while.
+            byName.put(name, Json.EMPTY.with("name", name).with("masked", true).with("origin", "unknown")
+                    .with("source", "an unknown source").with("overrides", property.text("name")));
+            forms.addStored(name, property);
+        } else if (!winner.text("source").equals("raft-config")) {
+            String other = OwnNames.withoutProfile(winner.text("name"));
+            String usedName = other.equals(forms.wholeOf(name)) || name.equals(forms.wholeOf(other)) ? other : name;
+            Json known = byName.getOrDefault(usedName, Json.EMPTY.with("name", usedName).with("masked", true));
+            Json used = ValueFormat.isLogFilter(winner, name) ? logFilter(name, winner) : deployed(known, winner);
+            byName.put(usedName, used.with("overrides", property.text("name")));
+            forms.addDeployed(usedName, winner);
+        }
     }
 
     private Json build() {

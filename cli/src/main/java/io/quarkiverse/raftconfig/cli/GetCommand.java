@@ -44,10 +44,7 @@ final class GetCommand implements Runnable {
     }
 
     private Json effective() {
-        Json property = new EffectiveValues(context, read).read(name).list("properties").stream()
-                .filter(it -> it.text("name").equals(name)).findFirst()
-                .orElseThrow(() -> new CommandFailure(ExitCode.NOT_FOUND, "Nothing is stored for " + name + ", and "
-                        + context.application + " reports no value for it. It reports only the properties that it declares."));
+        Json property = new EffectiveValues(context, read).get(name);
         if (!context.printsJson) {
             context.terminal().note("From " + EffectiveValues.origin(property) + (property.has("masked") ? "." : ":"));
         }

@@ -3,6 +3,10 @@ package io.quarkiverse.raftconfig.cli;
 import static io.quarkiverse.raftconfig.cli.FakeStore.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,5 +65,78 @@ class EffectiveValuesTest {
         assertThat(user.run("get", "tried", "--app", "orders", "--effective").failure(1)).contains("can't be shown");
         assertThat(user.run("get", "other", "--app", "orders", "--effective").failure(5)).contains("reports no value");
         assertThat(user.run("get", "own", "--app", "mail", "--effective").failure(5)).contains("No instance of mail runs");
+    }
+
+    @Test
+    void aListOfAYamlFileIsShownOnce() {
+        storeForYaml("");
+
+        assertThat(list("countries")).containsExactly("countries DE,AT application.yaml");
+        assertThat(get("countries").success()).isEqualTo("DE,AT\n");
+        assertThat(get("countries[1]").success()).isEqualTo("AT\n");
+    }
+
+    @Test
+    void aStoredListHidesTheDeployedElements() {
+        storeForYaml("{'name':'%orders.countries','value':'FR','effective':true}");
+
+        assertThat(list("countries")).containsExactly("countries FR its own stored value");
+        assertThat(list("countries[")).isEmpty();
+        assertThat(store.requests()).last().extracting(FakeStore.Received::target).asString().contains("prefix=countries&");
+        assertThat(get("countries[1]").failure(5)).contains("run list countries --effective");
+    }
+
+    @Test
+    void aStoredElementHidesTheDeployedListButNotItsOtherElements() {
+        storeForYaml("{'name':'%orders.countries[0]','value':'FR','effective':true}");
+
+        assertThat(list("countries")).containsExactly("countries[0] FR its own stored value",
+                "countries[1] AT application.yaml");
+        assertThat(get("countries").failure(5)).contains("run list countries --effective");
+    }
+
+    @Test
+    void aFormThatIsNotReadHidesNothing() {
+        storeForYaml("{'name':'countries[5]','value':'FR','effective':true,'effect':'unused'}");
+
+        assertThat(list("countries")).containsExactly("countries DE,AT application.yaml",
+                "countries[5] FR a shared value (the application does not read it)");
+    }
+
+    @Test
+    void anOverrideInTheOtherFormIsShownUnderItsOwnName() {
+        storeForYaml("{'name':'countries','value':'FR','effective':false,"
+                + "'shadowedBy':{'name':'countries[0]','source':'EnvConfigSource','ordinal':300}}");
+
+        assertThat(list("countries")).extracting(line -> line.split(" ")[0]).containsExactly("countries[0]", "countries[1]");
+    }
+
+    @Test
+    void aStoredMapHidesTheDeployedEntriesUnlessAMappingReadsThem() {
+        storeForYaml("{'name':'fees','value':'cash=0','effective':true},{'name':'shop.rates','value':'x=1','effective':true}");
+
+        assertThat(list("fees")).containsExactly("fees cash=0 a shared value");
+        assertThat(list("shop.rates.")).containsExactly("shop.rates.de 5 application.yaml");
+    }
+
+    /** @param stored the stored properties, as an application with this file sees them */
+    private void storeForYaml(String stored) {
+        String deployed = Stream.of("countries=DE,AT", "countries[0]=DE", "countries[1]=AT", "fees.card=2", "shop.rates.de=5")
+                .map(it -> "{'name':'%s','value':'%s','source':'YamlConfigSource[source=application.yaml]','ordinal':255}"
+                        .formatted((Object[]) it.split("=")))
+                .collect(Collectors.joining(","));
+        store.at("/applications/orders/schema", json("{'deployed':[" + deployed + "],'mappings':[{'prefix':'shop'}],"
+                + "'declarations':[{'name':'fees','type':'java.util.Map'},{'name':'shop.rates','type':'java.util.Map'}]}"));
+        store.at("/applications/orders/effective", json("{'properties':[" + stored + "]}"));
+    }
+
+    /** The rows, with one space between their cells. */
+    private List<String> list(String prefix) {
+        return user.run("list", prefix, "--app", "orders", "--effective").success().lines().skip(1)
+                .map(line -> line.replaceAll(" +", " ")).toList();
+    }
+
+    private User.Run get(String name) {
+        return user.run("get", name, "--app", "orders", "--effective");
     }
 }
