@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Properties } from 'console/model/properties.js';
+import { Properties, usedElements } from 'console/model/properties.js';
 
 /** What the page of an application with the profiles `orders` and `prod` knows. */
 function storing(values, seesAll = true) {
@@ -77,4 +77,35 @@ test('the snapshot of a restored cluster can have a lower revision', () => {
 
 test('a log category without a level has that of the root', () => {
     assert.equal(storing({ 'quarkus.log.level': 'WARN' }).shown('quarkus.log.category."com.acme".level').other.value, 'WARN');
+});
+
+/** As an application reports a list of `application.yaml`: as one value, and by element. */
+const YAML = [
+    { name: 'countries', value: 'DE,AT,CH' },
+    ...['DE', 'AT', 'CH'].map((value, index) => ({ name: `countries[${index}]`, value })),
+].map((it) => ({ ...it, source: 'application.yaml', ordinal: 255 }));
+
+test('a list that a file has in both forms is shown once', () => {
+    const properties = storing({});
+    properties.deploy(YAML);
+    assert.equal(properties.shown('countries').other.value, 'DE, AT, CH');
+});
+
+test('a list in one value hides the elements of a lower source', () => {
+    const properties = storing({});
+    properties.deploy([...YAML, { name: 'countries', value: 'FR', source: 'EnvConfigSource', ordinal: 300 }]);
+    const { value, source } = properties.shown('countries').other;
+    assert.deepEqual([value, source], ['FR', 'EnvConfigSource']);
+});
+
+test('a stored element takes the place of the deployed one with its index', () => {
+    const properties = storing({ '%orders.countries[1]': 'FR' });
+    const stored = [
+        { name: '%orders.countries[1]', value: 'FR', effective: true, effect: 'live' },
+        { name: 'countries[2]', value: 'overridden', effective: false, effect: 'live' },
+        { name: 'countries[3]', value: 'not read', effective: true, effect: 'unused' },
+    ];
+    properties.deploy([...YAML, ...usedElements(stored)]);
+    const { value, source } = properties.shown('countries').other;
+    assert.deepEqual([value, source], ['DE, FR, CH', 'raft-config']);
 });

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.it.console;
 
 import java.time.ZoneId;
+import java.util.List;
 
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
@@ -15,10 +16,13 @@ import io.quarkiverse.raftconfig.ConfigScoped;
 @Path("warehouse")
 public class Warehouse {
     private final ZoneId zone;
+    private final List<String> regions;
     private final Depot depot;
 
     @Inject
-    public Warehouse(@ConfigProperty(name = "warehouse.zone", defaultValue = "UTC") String zone, Depot depot) {
+    public Warehouse(@ConfigProperty(name = "warehouse.zone", defaultValue = "UTC") String zone,
+            @ConfigProperty(name = "warehouse.regions") List<String> regions, Depot depot) {
+        this.regions = regions;
         this.depot = depot;
         this.zone = ZoneId.of(zone);
     }
@@ -27,6 +31,12 @@ public class Warehouse {
     @Path("depot")
     public String depot() {
         return depot.opens();
+    }
+
+    @GET
+    @Path("regions")
+    public String regions() {
+        return String.join(",", regions);
     }
 
     @GET

@@ -202,6 +202,21 @@ class ConsoleFramesIT {
     }
 
     @Test
+    void aListIsShownAsTheApplicationReadsIt() {
+        // given a list that is deployed in both forms
+        Visitor tina = STORE.visitor("tina").open("#/applications/orders/properties/%orders.warehouse.regions");
+        tina.sees("orders uses DE, AT, CH from application.properties");
+
+        // when one element is stored, then the others stay
+        STORE.put("bob", "%orders.warehouse.regions[1]", "FR");
+        tina.sees("orders uses DE, FR, CH from the store");
+
+        // when the list is stored as one value, then they don't
+        STORE.put("bob", "%orders.warehouse.regions", "IT,ES");
+        tina.sees("orders uses IT,ES");
+    }
+
+    @Test
     void whatThePageDoesNotKnowIsNotCalledUnset() {
         // when a team has no right for the shared values, then the page does not claim that there is none
         Visitor olga = STORE.visitor("olga").open("");

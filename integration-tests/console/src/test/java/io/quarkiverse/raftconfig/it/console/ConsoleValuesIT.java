@@ -130,6 +130,30 @@ class ConsoleValuesIT {
     }
 
     @Test
+    void aListThatIsDeployedInBothFormsIsShownOnce() {
+        Visitor alice = CONSOLE.visitor("alice");
+        alice.select("warehouse.regions");
+        Locator elements = alice.page().locator(".applied .other .value");
+        assertThat(alice.line("regions")).containsText("DE, AT, CH from application.properties");
+        assertThat(elements).hasText(new String[] { "DE", "AT", "CH" });
+
+        CONSOLE.nodes().put("bob", "warehouse.regions%5B1%5D", "FR");
+        CONSOLE.nodes().allReturn("/warehouse/regions", "DE,FR,CH");
+        alice.sees("DE, FR, CH");
+        assertThat(elements).hasText(new String[] { "DE", "FR", "CH" });
+
+        CONSOLE.nodes().request(CONSOLE.nodes().any(), "DELETE", "properties/warehouse.regions%5B1%5D", null);
+        alice.sees("DE, AT, CH");
+    }
+
+    @Test
+    void anApplicationThatEmbedsTheStoreIsOnTheOverview() {
+        Visitor alice = CONSOLE.visitor("alice").open("#/overview");
+
+        assertThat(alice.find(".applications li", "shop")).containsText("3 instances");
+    }
+
+    @Test
     void constraintsAreInTheLanguageOfThePage() {
         Visitor alice = CONSOLE.visitor("alice", CONSOLE.nodes().any(), new Browser.NewContextOptions().setLocale("de-DE"));
         alice.open("#/properties/shop.payment").sees("einer dieser Werte: INVOICE, CARD");

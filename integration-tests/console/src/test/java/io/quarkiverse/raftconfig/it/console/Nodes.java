@@ -134,7 +134,8 @@ final class Nodes implements AutoCloseable {
         allReturn("/shop/fees", fees);
     }
 
-    private void allReturn(String path, String... texts) {
+    /** Waits until the application has these texts at {@code path} on every node. */
+    void allReturn(String path, String... texts) {
         for (Replica node : cluster.alive()) {
             Awaitility.await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(node.get(path).body()).as(node.id()).contains(texts));

@@ -1,6 +1,6 @@
 import { Part } from '../part.js';
-import { groupsAround, profiled } from './names.js';
-import { STORE } from './properties.js';
+import { groupsAround, indexed, profiled } from './names.js';
+import { STORE, usedElements } from './properties.js';
 
 /** How many properties are in a response. */
 const PAGE = 1_000;
@@ -9,8 +9,8 @@ const PAGE = 1_000;
 export class DeployedValues extends Part {
     /** The declarations for which they were read. They are replaced whenever the page is shown. */
     #read = new Map();
-    /** The revision for which they were read, as far as stored properties matter. */
-    #revision = 0;
+    /** The state for which they were read, as far as stored properties matter. */
+    #state = '';
 
     /** Other values may have been deployed, because the connection to the node was lost. */
     outdate() {
@@ -29,16 +29,16 @@ export class DeployedValues extends Part {
         // The responses have all stored properties below a prefix, so a large store is read in parts.
         const { all, stored } = properties;
         const isSmall = all.length < PAGE && stored.length < PAGE;
-        // A new name that the application does not declare may be a typo.
-        const undeclared = isSmall
-            ? stored.filter(({ name }) => !names.has(profiled(name)[1]) && !properties.isHidden(name))
-            : [];
-        const revision = choice.other ? properties.revision : Math.max(0, ...undeclared.map((it) => it.revision));
-        if (this.#read === names && this.#revision === revision) {
+        const isElement = (/** @type {string} */ plain) => !names.has(plain) && names.has(indexed(plain)[0]);
+        // A new name that the application does not declare may be a typo, and an element changes its list.
+        const matters = (/** @type {string} */ plain) => (isSmall ? !names.has(plain) : isElement(plain));
+        const watched = stored.filter(({ name }) => matters(profiled(name)[1]) && !properties.isHidden(name));
+        const state = String(choice.other ? properties.revision : watched.map((it) => it.revision));
+        if (this.#read === names && this.#state === state) {
             return;
         }
         this.#read = names;
-        this.#revision = revision;
+        this.#state = state;
         const prefixes = caller.read.flatMap((prefix) => {
             const below = [...names.keys()].filter((name) => name.startsWith(prefix));
             return prefix || isSmall ? below.slice(0, 1).map(() => prefix) : below.map((name) => groupsAround(name)[0] ?? name);
@@ -49,11 +49,12 @@ export class DeployedValues extends Part {
                     ? [this.#pages(`applications/${encodeURIComponent(choice.name)}`, '', choice.build?.id)]
                     : [...new Set(prefixes)].map((prefix) => this.#pages(`nodes/${encodeURIComponent(status.nodeId)}`, prefix)),
             );
-            if (this.#read === names && this.#revision === revision && properties.declared === names) {
+            if (this.#read === names && this.#state === state && properties.declared === names) {
                 const pages = lists.flat();
                 const seen = pages.flatMap((page) => page.properties);
                 const unused = seen.filter((it) => it.effect === 'unused' && !it.inactiveProfile && !it.ignoredBy);
-                properties.deploy(choice.other ? ofOther(choice.deployed ?? [], seen) : pages.flatMap(ofNode), unused);
+                const deployed = choice.other ? ofOther(choice.deployed ?? [], seen) : pages.flatMap(ofNode);
+                properties.deploy([...deployed, ...usedElements(seen).filter(({ name }) => isElement(name))], unused);
                 this.app.update();
             }
         } catch {

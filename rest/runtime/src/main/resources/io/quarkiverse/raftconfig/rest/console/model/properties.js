@@ -2,6 +2,8 @@ import { collectionsOf, elementsAround, groupOf, matches } from './elements.js';
 import { declaredLevel, levelNames, ROOT_LEVEL } from './log-levels.js';
 import { byName, indexed, MP_REST, profiled, profileOf } from './names.js';
 
+/** @typedef {import('../properties/member-uses.js').Other} Other */
+
 /**
  * @typedef {object} Property
  * @property {string} name
@@ -31,7 +33,7 @@ import { byName, indexed, MP_REST, profiled, profileOf } from './names.js';
  * @typedef {object} Shown what the application gets when it asks for a name
  * @property {string} name without a profile
  * @property {Property} stored the property whose value it uses; with revision 0 if there is none
- * @property {import('../properties/member-uses.js').Other} [other] the value from elsewhere that it uses instead
+ * @property {Other} [other] the value from elsewhere that it uses instead
  * @property {Property[]} all that are stored or planned for this name, for all profiles or for one
  */
 
@@ -61,6 +63,41 @@ import { byName, indexed, MP_REST, profiled, profileOf } from './names.js';
 /** The config source with the stored properties. */
 export const STORE = 'raft-config';
 
+/**
+ * A list can be there as one value and by element, and a YAML file has each list in both forms. As in SmallRye Config, the
+ * elements win unless the whole has a higher ordinal.
+ *
+ * @param {Other[]} forms of one name
+ * @returns {Other[]} the whole, or the elements in their order
+ */
+export function formInUse(forms) {
+    const whole = forms.find(({ name }) => !indexed(name)[1]);
+    const elements = byName(forms.filter((it) => it !== whole));
+    return whole && elements.every((it) => ordinalOf(it) < ordinalOf(whole)) ? [whole] : elements;
+}
+
+/**
+ * The stored elements of lists that an application uses. It merges them with the deployed ones.
+ *
+ * @param {any[]} stored as the application sees them
+ * @returns {Other[]}
+ */
+export function usedElements(stored) {
+    return stored
+        .filter(({ name, effective, effect }) => effective && effect !== 'unused' && indexed(name)[1])
+        .map(({ name, value, masked }) => ({ name: profiled(name)[1], value, masked, source: STORE, ordinal: Infinity }));
+}
+
+/** @param {Other} value */
+function ordinalOf({ ordinal = -Infinity }) {
+    return ordinal;
+}
+
+/** @param {Other[]} values at least one */
+function highest(values) {
+    return values.reduce((best, it) => (ordinalOf(it) > ordinalOf(best) ? it : best));
+}
+
 /** What this page knows of the properties: the stored ones, and what the application declares. */
 export class Properties {
     /** @type {(plain: string) => boolean} */
@@ -73,7 +110,7 @@ export class Properties {
     dropped = new Map();
     /** @type {Set<string>} names of properties that someone proposes to change */
     proposed = new Set();
-    /** @type {Map<string, import('../properties/member-uses.js').Other>} what the application uses if nothing is stored, as far as it is known */
+    /** @type {Map<string, Other>} what the application uses if nothing is stored, as far as it is known */
     deployed = new Map();
     /** @type {string[]} the profiles of the application; the first one wins */
     #profiles = [];
@@ -182,7 +219,7 @@ export class Properties {
     }
 
     /**
-     * @param {import('../properties/member-uses.js').Other[]} values that the application uses if nothing is stored. Lists may be in parts
+     * @param {Other[]} values that the application uses if nothing is stored. Lists may be in parts
      * @param {{ name: string, didYouMean?: string }[]} [unused] the stored properties that it does not read
      */
     deploy(values, unused = []) {
@@ -191,10 +228,11 @@ export class Properties {
         // A name can be there twice, if it is stored for several profiles.
         const unique = [...new Map(values.map((it) => [it.name, it])).values()];
         const shown = unique.filter((it) => it.masked || typeof it.value === 'string');
-        for (const [name, elements] of Map.groupBy(byName(shown), (it) => indexed(it.name)[0])) {
-            const masked = elements.some((it) => it.masked);
-            const value = masked ? null : elements.map((it) => it.value).join(', ');
-            this.deployed.set(name, { ...elements[0], name, value, masked });
+        for (const [name, forms] of Map.groupBy(shown, (it) => indexed(it.name)[0])) {
+            const used = formInUse(forms);
+            const masked = used.some((it) => it.masked);
+            const value = masked ? null : used.map((it) => it.value).join(', ');
+            this.deployed.set(name, { ...highest(used), name, value, masked, overrides: forms.some((it) => it.overrides) });
         }
         this.#all = null;
     }
@@ -309,7 +347,7 @@ export class Properties {
      * The level of a category that has none of its own.
      *
      * @param {string} name
-     * @returns {import('../properties/member-uses.js').Other | undefined}
+     * @returns {Other | undefined}
      */
     #inherited(name) {
         if (name === ROOT_LEVEL || declaredLevel(name).length === 0) {
@@ -355,7 +393,7 @@ export class Properties {
      * What the application uses if a property is not stored.
      *
      * @param {string} name
-     * @returns {import('../properties/member-uses.js').Other | undefined}
+     * @returns {Other | undefined}
      */
     without(name) {
         const [, plain] = profiled(name);

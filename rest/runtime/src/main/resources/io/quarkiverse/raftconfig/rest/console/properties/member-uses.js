@@ -1,7 +1,7 @@
 import { html, nothing } from '../lit/lit-html.js';
 import { t } from '../language/texts.js';
 import { indexed, profiled } from '../model/names.js';
-import { STORE } from '../model/properties.js';
+import { formInUse, STORE, usedElements } from '../model/properties.js';
 import { value } from '../widgets/labels.js';
 import { entryList } from './map-entries.js';
 
@@ -14,6 +14,7 @@ const ELEMENTS_MAX = 50;
  * @property {string | null} [value] missing if the console shows no such values
  * @property {boolean} [masked]
  * @property {string | null} source null if there is no value
+ * @property {number} [ordinal] of the source
  * @property {string} [storedAs] the stored property that has the value
  * @property {boolean} [overrides] whether it wins over a stored one
  *
@@ -93,8 +94,9 @@ async function useOn(api, node, { name, stored }) {
             const property = (await read(stored.name)).properties.find((/** @type {any} */ it) => it.name === stored.name);
             return { ...answer, ...useOf(property) };
         }
-        const withValues = others.filter((/** @type {Other} */ it) => it.source !== null);
-        return { ...answer, others: others.length > 1 ? withValues : others };
+        const elements = usedElements(page.properties).filter((it) => indexed(it.name)[0] === name);
+        const withValues = [...others.filter((/** @type {Other} */ it) => it.source !== null), ...elements];
+        return { ...answer, others: withValues.length ? formInUse(withValues) : others.length > 1 ? [] : others };
     } catch {
         return { node, failed: true, others: [] };
     }
@@ -233,7 +235,9 @@ function other({ name, value: text, masked, source }) {
  * @returns {string} such as `application.properties`
  */
 export function sourceName(source) {
-    if (/^DefaultValues/.test(source)) {
+    if (source === STORE) {
+        return t('source.store');
+    } else if (/^DefaultValues/.test(source)) {
         return t('source.default');
     } else if (/^EnvConfigSource/.test(source)) {
         return t('source.environment');
