@@ -96,9 +96,9 @@ public class DevUiProperties {
         }
     }
 
-    /** Without a list or map that has no value as a whole, but only elements. */
+    /** Without a list or map that has no value as a whole, but only elements, and without elements that a whole hides. */
     private Stream<String> declared() {
-        List<String> names = deployed.names("").toList();
+        List<String> names = deployed.names("").filter(it -> !usageReporter.overrideResolver().isHiddenByWhole(it)).toList();
         Set<String> withElements = names.stream().map(it -> ParsedName.of(it).around()).collect(Collectors.toSet());
         return names.stream()
                 .filter(it -> usageReporter.schema().isSingle(it) || usageReporter.overrideResolver().value(it) != null

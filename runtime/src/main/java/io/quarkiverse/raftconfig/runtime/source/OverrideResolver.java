@@ -222,6 +222,11 @@ public final class OverrideResolver {
         return source.showing(state, () -> value(nameInUse(plainName)));
     }
 
+    /** Whether the name is that of an element of a list which the application reads as one value. */
+    public boolean isHiddenByWhole(String plainName) {
+        return ParsedName.of(plainName).list() != null && !nameInUse(plainName).equals(plainName);
+    }
+
     private String nameInUse(String plainName) {
         String list = ParsedName.of(plainName).list();
         String whole = list == null ? plainName : list;

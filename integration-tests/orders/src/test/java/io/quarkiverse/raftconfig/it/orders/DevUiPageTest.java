@@ -38,6 +38,7 @@ class DevUiPageTest {
                     quarkus.raft-config.application=orders
                     quarkus.raft-config.data-dir=target/dev-ui-%s
                     till.fees.card=2
+                    till.cards[0]=visa
                     till.pin=hidden-1
                     bank.password=hidden-2
                     """.formatted(PORT, UUID.randomUUID())), "application.properties"))
@@ -48,6 +49,7 @@ class DevUiPageTest {
         assertThat(get("/q/dev-ui/devui-data.js")).contains("qwc-raft-config-properties.js");
         listsDeclaredValues();
         changesAndRemovesAValue();
+        aStoredListHidesTheDeployedElements();
         showsWhyAValueIsRejected();
         explainsStoredValuesThatAreNotUsed();
         showsNoSecret();
@@ -74,6 +76,14 @@ class DevUiPageTest {
         call("remove", Map.of("name", "%orders.sign.text"));
         assertThat(get("/till")).isEqualTo("Hello");
         assertThat(row("sign.text")).containsEntry("value", "Hello").containsEntry("source", "stored");
+    }
+
+    private static void aStoredListHidesTheDeployedElements() throws Exception {
+        assertThat(row("till.cards[0]")).containsEntry("value", "visa");
+
+        put("till.cards", "amex");
+
+        assertThat(call("list", Map.of()).encode()).contains("amex").doesNotContain("visa");
     }
 
     private static void showsWhyAValueIsRejected() throws Exception {

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.orders;
 
+import java.util.List;
 import java.util.Map;
 
 import jakarta.validation.constraints.Max;
@@ -16,6 +17,8 @@ public interface Till {
     int discount();
 
     Map<String, Integer> fees();
+
+    List<String> cards();
 
     Secret<String> pin();
 }
