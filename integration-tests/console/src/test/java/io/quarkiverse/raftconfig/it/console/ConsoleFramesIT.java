@@ -129,6 +129,35 @@ class ConsoleFramesIT {
     }
 
     @Test
+    void theHistoryFindsAPartOfANameAndDoesNotRepeatTheApplication() {
+        // given two changes of a discount, and of other names
+        STORE.put("bob", "%orders.loyalty.discount-percent?comment=Small rebate", "5");
+        STORE.put("bob", "%orders.loyalty.discount-percent", "50");
+        STORE.put("bob", "%orders.shop.banner", "Stays");
+        STORE.put("bob", "%billing.loyalty.discount-percent", "7");
+        Visitor alice = STORE.visitor("alice").open("#/applications/orders/history");
+        Locator names = alice.page().locator(".timeline .changes a");
+        assertThat(names.first()).hasText("shop.banner");
+
+        // when she searches for a part in the middle, then she finds only that property, also in a comparison
+        alice.page().getByLabel("Search names").fill("alty.Discount");
+        assertThat(names).hasText(new String[] { "loyalty.discount-percent", "loyalty.discount-percent" });
+        Locator first = alice.find(".timeline > li", "Small rebate");
+        first.getByText("Compare with now").click();
+        assertThat(alice.page().locator(".sides tbody th")).hasText(new String[] { "loyalty.discount-percent" });
+        alice.page().getByText("All changes").click();
+
+        // when she goes back, then the other names stay
+        first.getByText("Go back to this state").click();
+        assertThat(alice.dialog()).containsText("for the names that begin with “loyalty.discount”");
+        alice.pictures("search");
+        alice.dialogButton("Go back").click();
+        assertThat(names).hasCount(3);
+        Assertions.assertThat(STORE.values()).containsEntry("%orders.loyalty.discount-percent", "5")
+                .containsEntry("%orders.shop.banner", "Stays").containsEntry("%billing.loyalty.discount-percent", "7");
+    }
+
+    @Test
     void theSharedValuesChangeNoApplication() {
         // given a revision with a shared and an own value
         STORE.put("bob", "shop.banner?comment=First banner", "First");

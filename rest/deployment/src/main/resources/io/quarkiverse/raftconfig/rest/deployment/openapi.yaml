@@ -639,6 +639,10 @@ paths:
       description: Lists the newest first. With `prefix`, only changes to names that begin with it.
       parameters:
         - $ref: '#/components/parameters/RaftConfigOfApplication'
+        - name: contains
+          in: query
+          description: Only changes to names that have this part after `prefix`, in upper or lower case.
+          schema: {type: string}
         - name: by
           in: query
           description: Only changes by users whose name has this part, in upper or lower case.

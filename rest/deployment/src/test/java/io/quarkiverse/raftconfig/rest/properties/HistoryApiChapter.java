@@ -76,6 +76,17 @@ public class HistoryApiChapter {
     }
 
     @Test
+    void findsChangesByAPartOfTheName() {
+        put("part.shop.discountPercent", "1", null);
+        put("part.shop.banner", "1", null);
+
+        given().queryParam("contains", "DISCOUNTp").get(REVISIONS).then().statusCode(200)
+                .body("revisions.changes.name.flatten()", contains("part.shop.discountPercent"));
+        given().queryParam("prefix", "part.").queryParam("contains", "part").get(REVISIONS).then().body("revisions",
+                hasSize(0));
+    }
+
+    @Test
     void aPropertyMayHaveTheNameOfTheVersion() {
         given().contentType("text/plain").body("1").put(ONE, "v1").then().statusCode(201);
         given().get(HISTORY, "v1").then().statusCode(200).body("revisions", hasSize(1));

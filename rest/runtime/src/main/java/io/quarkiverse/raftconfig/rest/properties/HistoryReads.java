@@ -81,7 +81,7 @@ public final class HistoryReads {
         int limit = call.limit();
         PageCursor cursor = call.cursor();
         Caller caller = Caller.of(call);
-        PropertySelection selection = caller.select(prefix);
+        PropertySelection selection = caller.select(prefix).containing(call.get("contains"));
         String by = Objects.requireNonNullElse(call.get("by"), "").toLowerCase(Locale.ROOT);
         Instant since = time(call, "since", Instant.MIN);
         Instant until = time(call, "until", Instant.MAX);

@@ -2,7 +2,7 @@ import { html, nothing } from '../lit/lit-html.js';
 import { repeat } from '../lit/directives/repeat.js';
 import { t } from '../language/texts.js';
 import { isTemporary } from '../api/client.js';
-import { coversAll, isOpen } from '../model/names.js';
+import { coversAll, isOpen, profileOf, withoutPrefix } from '../model/names.js';
 import { address, addressOf } from '../navigation/address.js';
 import { Part } from '../part.js';
 import { changeList, planList } from '../widgets/change-list.js';
@@ -11,6 +11,7 @@ import { visible } from '../widgets/hidden-characters.js';
 import { author, links, person, triedMark, value } from '../widgets/labels.js';
 import { sides } from '../widgets/text-difference.js';
 import { day, time } from '../widgets/times.js';
+import { NameSearch } from './name-search.js';
 import { rollbackMark, rollbackOf } from './rollbacks.js';
 
 /**
@@ -32,7 +33,7 @@ const PAGES_MAX = 10;
 const CHANGES_MAX = 10;
 const SEARCH_MILLIS = 250;
 
-/** All changes, the newest first; and any two revisions side by side. The route is `history/{prefix}/{from}..{to}`. */
+/** All changes, the newest first; and any two revisions side by side. The route is `history/{search}/{from}..{to}`. */
 export class HistoryPage extends Part {
     /** @type {Revision[]} */
     #revisions = [];
@@ -47,30 +48,42 @@ export class HistoryPage extends Part {
     #asked = {};
     /** @type {{ after?: string } | undefined} a query that has failed, but may succeed later */
     #unanswered;
-    /** Of the stored names. In the frame of an application, the user sees and types only the part after `%orders.`. */
-    #prefix = '';
+    /** Which names the list has. */
+    #names = new NameSearch('', '', []);
     #frame = '';
     /** Whose changes are shown, and from which days. */
     #filter = { by: '', since: '', until: '' };
     /** @type {{ from: number, to: number, changes: Change[] | null } | null} */
     #difference = null;
-    #search = afterPause((prefix) => {
+    #search = afterPause((typed) => {
         if (this.app.route[0] === 'history') {
-            location.hash = address(['history', prefix]);
+            location.hash = address(['history', typed]);
         }
     }, SEARCH_MILLIS);
     #filtered = afterPause(() => this.#load(undefined), SEARCH_MILLIS);
 
-    /** The prefix that the address asks for. */
+    /** The names that the address asks for. */
     get #wanted() {
-        const { choice, frame, route } = this.app;
+        const { choice, frame, route, session } = this.app;
         const [, typed = ''] = route;
-        // Users without the right to read all properties can only list those below a prefix.
-        return typed ? choice.ownPrefix + typed : (frame.prefixes[0] ?? '');
+        // The history of one application may go back further than that of all.
+        const profile = `%${profileOf(typed)}.`;
+        const ofProfile = !frame.name && typed.startsWith(profile) && session.may('read', profile) ? [profile] : [];
+        return new NameSearch(typed.trim(), choice.ownPrefix, [...frame.prefixes, ...this.#elementPrefixes, ...ofProfile]);
     }
 
     get #typed() {
-        return this.#prefix.slice(this.app.choice.ownPrefix.length);
+        return this.app.route[1] || withoutPrefix(this.app.choice.ownPrefix, this.#names.prefix);
+    }
+
+    /** The names for which a user has a right such as `fees`. It covers `fees`, `fees[` and `fees.`, but no single list does. */
+    get #openRights() {
+        const { frame, session } = this.app;
+        return session.caller.readable.filter((name) => isOpen(name) && frame.covers(name));
+    }
+
+    get #elementPrefixes() {
+        return this.#openRights.map((name) => `${name}[`);
     }
 
     /**
@@ -97,9 +110,9 @@ export class HistoryPage extends Part {
         if (page !== 'history' || !properties.loaded || !frame.isReadable) {
             return;
         }
-        if (this.#wanted !== this.#prefix || frame.name !== this.#frame) {
+        if (!this.#wanted.equals(this.#names) || frame.name !== this.#frame) {
             this.#revisions = frame.name === this.#frame ? this.#revisions : [];
-            this.#prefix = this.#wanted;
+            this.#names = this.#wanted;
             this.#frame = frame.name;
             this.#loaded = false;
         }
@@ -127,7 +140,7 @@ export class HistoryPage extends Part {
             this.reload();
             return;
         }
-        const changes = made.changes.filter(({ name }) => name.startsWith(this.#prefix) && this.app.frame.covers(name));
+        const changes = made.changes.filter(({ name }) => this.#names.finds(name) && this.app.frame.covers(name));
         const { by, until } = this.#filter;
         const isShown = made.by.toLowerCase().includes(by.toLowerCase()) && !until;
         // The list of another frame is read again when it is next shown.
@@ -140,7 +153,7 @@ export class HistoryPage extends Part {
 
     /** Reads the list if no node could answer, and completes the revisions that a watch has added. */
     async refresh() {
-        if (this.#wanted !== this.#prefix) {
+        if (!this.#wanted.equals(this.#names)) {
             this.enter();
         } else if (this.#unanswered === this.#asked) {
             await this.#load(this.#unanswered.after);
@@ -178,7 +191,8 @@ export class HistoryPage extends Part {
      */
     async #load(after, pages = 0) {
         const query = {
-            prefix: this.#prefix,
+            prefix: this.#names.prefix,
+            contains: this.#names.part,
             by: this.#filter.by,
             since: midnight(this.#filter.since, 0),
             until: midnight(this.#filter.until, 1),
@@ -215,9 +229,11 @@ export class HistoryPage extends Part {
     async #compare(difference) {
         try {
             const { consistency } = this.app.session;
-            const query = { from: difference.from, to: difference.to, prefix: this.#prefix, consistency };
+            const query = { from: difference.from, to: difference.to, prefix: this.#names.prefix, consistency };
             const { changes } = await this.app.api.get('diff', { query });
-            difference.changes = changes.filter((/** @type {Change} */ { name }) => this.app.frame.covers(name));
+            difference.changes = changes.filter(
+                (/** @type {Change} */ { name }) => this.#names.finds(name) && this.app.frame.covers(name),
+            );
         } catch (failure) {
             difference.changes = [];
             this.app.failed(failure);
@@ -232,8 +248,8 @@ export class HistoryPage extends Part {
             <div class="tools">
                 <input
                     type="search"
-                    aria-label=${t('prefix')}
-                    placeholder=${t('prefixHint')}
+                    aria-label=${t('searchNames')}
+                    placeholder=${t('searchNames')}
                     .value=${this.#typed}
                     @input=${(/** @type {any} */ event) => this.#search(event.target.value)}
                 />
@@ -273,14 +289,13 @@ export class HistoryPage extends Part {
             <label>${t('untilDay')} <input type="date" @change=${set('until')} /></label>`;
     }
 
-    /** Where a user can look whose rights no single list covers. One for `fees` is for `fees`, `fees[` and `fees.`. */
+    /** Where a user can look whose rights no single list covers. */
     #prefixes() {
-        const { choice, frame, session } = this.app;
-        const names = session.caller.readable.filter((name) => isOpen(name) && frame.covers(name));
-        const prefixes = [...names.map((name) => `${name}[`), ...frame.prefixes];
+        const { choice, frame } = this.app;
+        const prefixes = [...this.#elementPrefixes, ...frame.prefixes];
         return prefixes.length < 2 || choice.ownPrefix
             ? nothing
-            : html`${names.map((name) => html`<a translate="no" href=${addressOf(name)}>${name}</a>`)}
+            : html`${this.#openRights.map((name) => html`<a translate="no" href=${addressOf(name)}>${name}</a>`)}
               ${prefixes.map((prefix) => html`<a href=${address(['history', prefix])}>${prefix}</a>`)}`;
     }
 
@@ -321,14 +336,20 @@ export class HistoryPage extends Part {
                             </tr>
                         </thead>
                         <tbody>
-                            ${changes.map(side)}
+                            ${changes.map((change) => side(change, this.app.choice.ownPrefix))}
                         </tbody>
                     </table>`}`;
     }
 
-    /** It can change every property that the list is about. */
-    #mayGoBack() {
-        return this.app.session.caller.writable.some((prefix) => coversAll(prefix, this.#prefix));
+    /** @param {Revision} made */
+    #goBack({ revision, changes }) {
+        const { rollbacks, session } = this.app;
+        const prefix = this.#names.rollbackPrefix(changes.map(({ name }) => name));
+        return prefix !== undefined && session.caller.writable.some((right) => coversAll(right, prefix))
+            ? html`<button class="small" ?disabled=${!session.canWrite} @click=${() => rollbacks.goBack(revision, prefix)}>
+                  ${t('backHere')}
+              </button>`
+            : nothing;
     }
 
     /** @param {Revision} made */
@@ -339,7 +360,8 @@ export class HistoryPage extends Part {
         const plans = isResumed
             ? made.plans?.map((plan) => ({ ...plan, event: /** @type {const} */ ('RESUMED') }))
             : made.plans;
-        const { properties } = this.app;
+        const { properties, choice } = this.app;
+        const { ownPrefix } = choice;
         // Only the latest changes can have an end, so the lists of most revisions stay as they are.
         const isEnding = !plans && made.changes.some(({ name }) => properties.endOf(name, revision));
         const changes = isEnding
@@ -355,8 +377,9 @@ export class HistoryPage extends Part {
                 <span class="muted">${t('revision', { revision })}</span>
             </p>
             ${comment ? html`<p><q>${visible(comment)}</q></p>` : nothing}
-            ${changes.length ? changeList(changes, CHANGES_MAX) : nothing} ${plans ? planList(plans, CHANGES_MAX) : nothing}
-            ${changes.length || plans ? nothing : proposalLine(proposal)}
+            ${changes.length ? changeList(changes, CHANGES_MAX, ownPrefix) : nothing}
+            ${plans ? planList(plans, CHANGES_MAX, ownPrefix) : nothing}
+            ${changes.length || plans ? nothing : proposalLine(proposal, ownPrefix)}
             ${made.changes.length && made.changes.every(({ name }) => this.app.session.may('write', name))
                 ? html`<p class="actions">
                       <button
@@ -366,15 +389,7 @@ export class HistoryPage extends Part {
                       >
                           ${t('undoThis')}
                       </button>
-                      ${revision < newest && this.#mayGoBack()
-                          ? html`<button
-                                class="small"
-                                ?disabled=${!this.app.session.canWrite}
-                                @click=${() => this.app.rollbacks.goBack(revision, this.#prefix)}
-                            >
-                                ${t('backHere')}
-                            </button>`
-                          : nothing}
+                      ${revision < newest ? this.#goBack(made) : nothing}
                       ${revision < newest
                           ? html`<a href=${address(['history', this.#typed, `${revision}..${newest}`])}>${t('compareNow')}</a>`
                           : nothing}
@@ -395,21 +410,29 @@ function midnight(day, daysLater) {
     return day ? date.toISOString() : undefined;
 }
 
-/** @param {Revision['proposal']} proposal missing for a token, and if the node has an earlier version */
-function proposalLine(proposal) {
+/**
+ * @param {Revision['proposal']} proposal missing for a token, and if the node has an earlier version
+ * @param {string} ownPrefix
+ */
+function proposalLine(proposal, ownPrefix) {
     return proposal
-        ? html`<p>${t(`proposal.${proposal.event}`, { by: person(proposal.by) })} ${links(proposal.names)}</p>`
+        ? html`<p>
+              ${t(`proposal.${proposal.event}`, { by: person(proposal.by) })} ${links(proposal.names, undefined, ownPrefix)}
+          </p>`
         : html`<p class="muted">${t('noPropertyChanged')}</p>`;
 }
 
-/** @param {Change} change */
-function side({ name, type, value: now, old, masked, oldMasked }) {
+/**
+ * @param {Change} change
+ * @param {string} ownPrefix
+ */
+function side({ name, type, value: now, old, masked, oldMasked }, ownPrefix) {
     const cell = (/** @type {unknown} */ content, /** @type {boolean} */ exists) =>
         html`<td>${exists ? content : html`<span class="muted">${t('notSet')}</span>`}</td>`;
     const [before, after] = old && now && !masked ? sides(old, now) : [value(old, masked || oldMasked), value(now, masked)];
     return html`<tr>
         <th scope="row">
-            <a translate="no" href=${addressOf(name)}>${name}</a>
+            <a translate="no" href=${addressOf(name)}>${withoutPrefix(ownPrefix, name)}</a>
         </th>
         ${cell(before, type !== 'NEW')} ${cell(after, type !== 'REMOVE')}
     </tr>`;

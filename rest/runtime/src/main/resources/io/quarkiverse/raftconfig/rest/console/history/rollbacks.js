@@ -5,6 +5,7 @@ import { missingChecks, withReplaced } from '../changes/effects.js';
 import { make } from '../changes/writes.js';
 import { reasonText } from '../language/reasons.js';
 import { t } from '../language/texts.js';
+import { withoutPrefix } from '../model/names.js';
 import { Part } from '../part.js';
 import { visible } from '../widgets/hidden-characters.js';
 import { problem, some } from '../widgets/labels.js';
@@ -98,7 +99,9 @@ export class Rollbacks extends Part {
      * @param {string} prefix of the properties that go back
      */
     goBack(toRevision, prefix) {
-        return this.#rollBack({ toRevision, prefix }, { title: t('backTitle', { revision: toRevision }), action: t('back') });
+        const values = { revision: toRevision, prefix: withoutPrefix(this.app.choice.ownPrefix, prefix) };
+        const title = t(values.prefix ? 'backTitleBelow' : 'backTitle', values);
+        return this.#rollBack({ toRevision, prefix }, { title, action: t('back') });
     }
 
     /**

@@ -47,6 +47,14 @@ export function profileOf(name) {
 }
 
 /**
+ * @param {string} prefix that goes without saying, such as `%orders.` on the pages of that application
+ * @param {string} name
+ */
+export function withoutPrefix(prefix, name) {
+    return name.startsWith(prefix) ? name.slice(prefix.length) : name;
+}
+
+/**
  * @param {string} name such as `tags[0]`
  * @returns {[string, string]} such as `tags` and `[0]`; the second is empty if the name does not end with an index
  */

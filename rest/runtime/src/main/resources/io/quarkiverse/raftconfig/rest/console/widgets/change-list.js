@@ -1,6 +1,6 @@
 import { html, nothing, render } from '../lit/lit-html.js';
 import { t } from '../language/texts.js';
-import { byName } from '../model/names.js';
+import { byName, withoutPrefix } from '../model/names.js';
 import { addressOf } from '../navigation/address.js';
 import { visible } from './hidden-characters.js';
 import { value } from './labels.js';
@@ -49,9 +49,10 @@ export function plan({ kind, value: text, masked, at, until }, deployed) {
  *
  * @param {Change[]} changes
  * @param {number} [max] how many are shown
+ * @param {string} [ownPrefix] is left out of the names
  */
-export function changeList(changes, max = 200) {
-    return list(changes, max, line);
+export function changeList(changes, max = 200, ownPrefix = '') {
+    return list(changes, max, (change) => line(change, ownPrefix));
 }
 
 /**
@@ -93,12 +94,15 @@ function sorted(changes) {
     return lines;
 }
 
-/** @param {Change} change */
-function line(change) {
+/**
+ * @param {Change} change
+ * @param {string} ownPrefix
+ */
+function line(change, ownPrefix) {
     const type = change.replaces ? 'UPDATE' : change.type;
     return html`<li class=${type.toLowerCase()}>
         <span class="sign" role="img" aria-label=${t(`change.${type}`)}>${SIGNS[type]}</span>
-        <a translate="no" href=${addressOf(change.name)}>${change.name}</a>
+        <a translate="no" href=${addressOf(change.name)}>${withoutPrefix(ownPrefix, change.name)}</a>
         <span class="difference">${change.planned ? proposedPlan(change.type, change.planned) : difference(change)}</span>
         ${change.ends ? html`<span class="muted">${t('planUntil', { until: dateTime(change.ends) })}</span>` : nothing}
         ${change.replaces?.map(replacedNote)}
@@ -129,20 +133,24 @@ function proposedPlan(type, planned) {
  *
  * @param {PlanEvent[]} events
  * @param {number} max how many are shown
+ * @param {string} [ownPrefix] is left out of the names
  */
-export function planList(events, max) {
-    return list(events, max, planLine);
+export function planList(events, max, ownPrefix = '') {
+    return list(events, max, (event) => planLine(event, ownPrefix));
 }
 
-/** @param {PlanEvent} item */
-function planLine(item) {
+/**
+ * @param {PlanEvent} item
+ * @param {string} ownPrefix
+ */
+function planLine(item, ownPrefix) {
     const { name, event, reason: why } = item;
     // The value that a plan has set is among the changes of that revision.
     const text =
         event === 'MADE' ? nothing : event === 'PLANNED' || event === 'RESUMED' ? plan(item) : html`<del>${plan(item)}</del>`;
     return html`<li>
         <span class="sign" aria-hidden="true">◷</span>
-        <a translate="no" href=${addressOf(name)}>${name}</a>
+        <a translate="no" href=${addressOf(name)}>${withoutPrefix(ownPrefix, name)}</a>
         <span>${t(`event.${event}`)} ${text}</span>
         ${why ? html`<p class="note dropped">${visible(why)}</p>` : nothing}
     </li>`;

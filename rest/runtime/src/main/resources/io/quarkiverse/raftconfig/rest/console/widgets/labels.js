@@ -1,5 +1,6 @@
 import { html, nothing } from '../lit/lit-html.js';
 import { t } from '../language/texts.js';
+import { withoutPrefix } from '../model/names.js';
 import { addressOf } from '../navigation/address.js';
 import { visible } from './hidden-characters.js';
 
@@ -33,10 +34,11 @@ export function some(names, count = names.length) {
 /**
  * @param {string[]} names of properties
  * @param {string} [application] from whose view they are shown
+ * @param {string} [ownPrefix] is not shown
  */
-export function links(names, application) {
+export function links(names, application, ownPrefix = '') {
     const link = (/** @type {string} */ name) =>
-        html`<a translate="no" href=${addressOf(name, application)}>${visible(name)}</a>`;
+        html`<a translate="no" href=${addressOf(name, application)}>${visible(withoutPrefix(ownPrefix, name))}</a>`;
     const first = names.slice(0, LISTED_MAX).map((name, index) => [index ? ', ' : '', link(name)]);
     return [first, names.length > LISTED_MAX ? ` ${t('more', { n: names.length - LISTED_MAX })}` : ''];
 }
