@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isFlag, isOn, lastOn, share } from 'console/model/flags.js';
+import { evaluatesFlags, flagName, isFlag, isOn, lastOn, share } from 'console/model/flags.js';
 import { Properties } from 'console/model/properties.js';
 
 const RULES = '{"state":"ENABLED","variants":{"on":true}}';
@@ -55,4 +55,21 @@ test('without a declaration, the name and the value that applies make a flag', (
         names.filter((name) => isFlag(properties, name)),
         ['flags.cart', '%orders.flags.cart'],
     );
+});
+
+test('the name of a new flag may be typed with or without its prefix', () => {
+    assert.deepEqual([' dark-mode ', 'flags.dark-mode'].map(flagName), ['flags.dark-mode', 'flags.dark-mode']);
+});
+
+test('a new property is a flag by its unsaved value', () => {
+    const properties = new Properties(() => true);
+    assert.equal(isFlag(properties, 'flags.dark-mode', 'false'), true);
+    assert.equal(isFlag(properties, 'flags.country', 'de'), false);
+});
+
+test('an application with the extension evaluates flags before it has one', () => {
+    const properties = new Properties(() => true);
+    assert.equal(evaluatesFlags(properties), false);
+    properties.declare([{ name: 'flags.*', type: 'io.quarkiverse.raftconfig.openfeature.Flag' }]);
+    assert.equal(evaluatesFlags(properties), true);
 });

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.it.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.util.Map.entry;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.charset.StandardCharsets;
@@ -117,6 +118,48 @@ class ConsoleFlagsIT {
     }
 
     @Test
+    void createsTheFirstFlagOnThePageOfFlags() {
+        // given a service with the extension, but without a flag
+        Visitor tina = STORE.visitor("tina").open("");
+        tina.go("Flags");
+        tina.sees("There are no flags yet.");
+
+        // when its team adds one, then it is off and not saved
+        add(tina, "new-checkout");
+        assertThat(switchOf(tina, "new-checkout")).not().isChecked();
+        Assertions.assertThat(STORE.values()).isEmpty();
+
+        // when they give it to a fifth of the users, then the service has it
+        row(tina, "new-checkout").getByRole(AriaRole.SLIDER).fill("20");
+        save(tina);
+        await().atMost(Cluster.START_TIMEOUT)
+                .untilAsserted(() -> Assertions.assertThat(users()).isBetween(19_000, 21_000));
+
+        // and the same name does not switch it off again
+        add(tina, "flags.new-checkout");
+        tina.sees("flags.new-checkout already exists.");
+        assertThat(switchOf(tina, "new-checkout")).isChecked();
+
+        // and a typo or an invalid name is noticed before it is saved
+        add(tina, "new-chekout");
+        assertThat(row(tina, "new-chekout")).containsText("Did you mean");
+        add(tina, "<b>bold</b>");
+        assertThat(row(tina, "<b>bold</b>").locator(".problem")).isVisible();
+        tina.pictures("new-flag");
+        tina.button("Discard").click();
+
+        // and only others can add a shared one
+        tina.choose("Shared values");
+        assertThat(tina.button("New flag")).hasCount(0);
+        Visitor bob = STORE.visitor("bob").open("#/shared/flags");
+        add(bob, "dark-mode");
+        switchOf(bob, "dark-mode").check();
+        save(bob);
+        Assertions.assertThat(STORE.values()).containsOnly(entry("%orders.flags.new-checkout", "20%"),
+                entry("flags.dark-mode", "true"));
+    }
+
+    @Test
     void importsAFlagdFileAndChoosesAVariant() {
         // given
         Visitor alice = STORE.visitor("alice").open("");
@@ -152,6 +195,11 @@ class ConsoleFlagsIT {
         visitor.page().getByLabel("Name").fill(name);
         visitor.button("Next").click();
         return visitor;
+    }
+
+    private static void add(Visitor visitor, String flag) {
+        visitor.page().getByLabel("Name of the flag").fill(flag);
+        visitor.button("New flag").click();
     }
 
     private static Locator switchOf(Visitor visitor) {

@@ -433,7 +433,7 @@ export class App {
         // Most applications need no approvals, and have a store of their own.
         const isUseful = (/** @type {unknown} */ page) =>
             (page !== this.proposals || proposed > 0) &&
-            (page !== this.#flags || this.#flags.hasFlags) &&
+            (page !== this.#flags || this.#flags.isUseful) &&
             (page !== this.#overview || this.choice.isShared) &&
             (page !== this.setup || this.setup.isAvailable) &&
             (page !== this.#webhooks || this.#webhooks.isAvailable);

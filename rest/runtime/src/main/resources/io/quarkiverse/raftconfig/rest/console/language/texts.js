@@ -233,7 +233,10 @@ export const texts = {
         'flag.export': 'Flags for flagd',
         'flags.hint':
             'A change takes effect when you save it. A flag that you switch on again gets its earlier percentage back.',
-        'flags.none': 'There are no flags yet. To create one, add a property whose name begins with “flags.”.',
+        'flags.none': 'There are no flags yet.',
+        'flags.new': 'New flag',
+        'flags.key': 'Name of the flag',
+        'flags.exists': '{name} already exists.',
         'flags.overridden': 'The stored value has no effect, because {source} overrides it.',
         unchecked: 'Not checked, because there was no answer: {applications}.',
         partlyChecked: 'Only partly checked by: {applications}.',
@@ -947,7 +950,10 @@ export const texts = {
         'flag.export': 'Flags für flagd',
         'flags.hint':
             'Eine Änderung gilt, sobald du sie speicherst. Ein Flag, das du wieder einschaltest, bekommt seinen früheren Anteil zurück.',
-        'flags.none': 'Es gibt noch keine Flags. Lege dafür einen Wert an, dessen Name mit „flags.“ beginnt.',
+        'flags.none': 'Es gibt noch keine Flags.',
+        'flags.new': 'Neues Flag',
+        'flags.key': 'Name des Flags',
+        'flags.exists': '{name} gibt es schon.',
         'flags.overridden': 'Der gespeicherte Wert wirkt nicht. Vorrang hat: {source}.',
         unchecked: 'Nicht geprüft, weil keine Antwort kam: {applications}.',
         partlyChecked: 'Nur teilweise geprüft von: {applications}.',

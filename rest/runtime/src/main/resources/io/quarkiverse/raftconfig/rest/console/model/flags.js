@@ -1,4 +1,4 @@
-import { profiled } from './names.js';
+import { profiled, withoutPrefix } from './names.js';
 
 const PREFIX = 'flags.';
 
@@ -21,16 +21,34 @@ const PERCENTAGE = /^(\d*[.,]?\d+)\s*%$/;
  *
  * @param {import('./properties.js').Properties} properties
  * @param {string} name
+ * @param {string | null} [unsaved] the value of a draft, which decides for a new property
  */
-export function isFlag(properties, name) {
+export function isFlag(properties, name, unsaved) {
     if (!profiled(name)[1].startsWith(PREFIX) || properties.get(name).masked) {
         return false;
     }
     const declarations = properties.declarations(name);
-    const text = savedText(properties, name);
+    const text = savedText(properties, name) || (unsaved ?? '');
     return declarations.length
         ? declarations.every(({ type }) => type.endsWith('.openfeature.Flag'))
         : share(text) !== undefined || rulesOf(text) !== undefined;
+}
+
+/**
+ * Whether the application has the extension for flags, which declares every name below the prefix.
+ *
+ * @param {import('./properties.js').Properties} properties
+ */
+export function evaluatesFlags(properties) {
+    return isFlag(properties, flagName('any'));
+}
+
+/**
+ * @param {string} typed such as `dark-mode`, or with `flags.` in front
+ * @returns {string} the name of its property, without a profile
+ */
+export function flagName(typed) {
+    return PREFIX + withoutPrefix(PREFIX, typed.trim());
 }
 
 /**

@@ -22,7 +22,7 @@ const switchingOn = new Map();
 export function flagControls(app, name, edit) {
     const { drafts, properties } = app;
     const draft = drafts.all.get(name);
-    if (!isFlag(properties, name) || draft?.value === null) {
+    if (!isFlag(properties, name, draft?.value) || draft?.value === null) {
         return nothing;
     }
     const text = draft?.value ?? savedText(properties, name);

@@ -1,7 +1,7 @@
 import { html, nothing } from '../lit/lit-html.js';
 import { repeat } from '../lit/directives/repeat.js';
 import { t } from '../language/texts.js';
-import { isFlag, savedText } from '../model/flags.js';
+import { evaluatesFlags, flagName, isFlag, savedText } from '../model/flags.js';
 import { profiled } from '../model/names.js';
 import { STORE } from '../model/properties.js';
 import { addressOf } from '../navigation/address.js';
@@ -21,10 +21,14 @@ export class FlagsPage extends Part {
     #check = afterPause(() => this.app.drafts.check(this.#names), CHECK_MILLIS);
 
     /** Asked for each rendering of the header, so it does not sort all properties. */
-    get hasFlags() {
+    get isUseful() {
         const { properties } = this.app;
         const isListed = (/** @type {string} */ name) => isFlag(properties, name) && !properties.isHidden(name);
-        return properties.stored.some(({ name }) => isListed(name)) || [...properties.deployed.keys()].some(isListed);
+        return (
+            evaluatesFlags(properties) ||
+            properties.stored.some(({ name }) => isListed(name)) ||
+            [...properties.deployed.keys()].some(isListed)
+        );
     }
 
     enter() {
@@ -37,10 +41,15 @@ export class FlagsPage extends Part {
 
     /** The properties that the switches change. For one application, there is one for each flag. */
     get #names() {
-        const { choice, properties } = this.app;
-        return properties.all
-            .flatMap((shown) => (choice.showsAll ? shown.all.map(({ name }) => name) : [choice.edited(shown)]))
-            .filter((name) => isFlag(properties, name));
+        const { choice, drafts, frame, properties } = this.app;
+        const known = properties.all.flatMap((shown) =>
+            choice.showsAll ? shown.all.map(({ name }) => name) : [choice.edited(shown)],
+        );
+        const isNew = (/** @type {string} */ name) =>
+            frame.covers(name) && (choice.showsAll ? !known.includes(name) : !properties.has(profiled(name)[1]));
+        return [...known, ...[...drafts.all.keys()].filter(isNew)].filter((name) =>
+            isFlag(properties, name, drafts.all.get(name)?.value),
+        );
     }
 
     render() {
@@ -60,7 +69,39 @@ export class FlagsPage extends Part {
                       )}
                   </ul>`
                 : nothing}
+            ${this.#newFlag()}
         </section>`;
+    }
+
+    /** A new flag is a draft that is switched off, so that it reaches nobody by accident. */
+    #newFlag() {
+        const { choice, drafts, frame, properties } = this.app;
+        const submit = (/** @type {SubmitEvent} */ event) => {
+            event.preventDefault();
+            const form = /** @type {HTMLFormElement} */ (event.target);
+            const plain = flagName(String(new FormData(form).get('key')));
+            const name = choice.ownPrefix + plain;
+            if (drafts.all.has(name) || properties.get(name).revision > 0 || properties.without(name)) {
+                this.app.say(t('flags.exists', { name: plain }));
+            } else {
+                this.#edit(name, 'false');
+                form.reset();
+            }
+        };
+        return frame.mayWrite(choice.ownPrefix + flagName(''))
+            ? html`<form class="actions" @submit=${submit}>
+                  <input
+                      name="key"
+                      required
+                      pattern=".*\\S.*"
+                      autocomplete="off"
+                      spellcheck="false"
+                      aria-label=${t('flags.key')}
+                      placeholder=${t('flags.key')}
+                  />
+                  <button>${t('flags.new')}</button>
+              </form>`
+            : nothing;
     }
 
     /**
@@ -81,7 +122,7 @@ export class FlagsPage extends Part {
                 ${draft ? mark('notSaved') : nothing} ${properties.proposed.has(name) ? mark('proposed') : nothing}
                 ${properties.planned.has(name) ? mark('filter.planned') : nothing}
                 <p class="muted">${this.#origin(name)}</p>
-                ${problem(draft?.problem)}
+                ${problem(draft?.problem)} ${draft?.note && !saved ? html`<p class="note">${visible(draft.note)}</p>` : nothing}
             </div>
             <form>
                 <fieldset aria-label=${label} ?disabled=${!frame.mayWrite(name)}>
