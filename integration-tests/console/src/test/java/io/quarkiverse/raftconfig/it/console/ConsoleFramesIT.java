@@ -40,6 +40,21 @@ class ConsoleFramesIT {
     }
 
     @Test
+    void theOverviewListsTheStoreOnlyIfItHasOwnProperties() {
+        // given two services that follow the ready-made store, then the page has only these, without the ids of their builds
+        Visitor alice = STORE.visitor("alice").open("");
+        Locator names = alice.page().locator(".applications a");
+        assertThat(names).hasText(new String[] { "billing", "orders" });
+        assertThat(alice.page().locator("#application option"))
+                .hasText(new String[] { "All applications", "Shared values", "billing", "orders" });
+        assertThat(alice.page().locator(".applications")).not().containsText("build");
+
+        // when the store gets a value of its own, then it is an application like the others
+        STORE.put("alice", "%store.quarkus.log.level", "INFO");
+        assertThat(names).hasText(new String[] { "billing", "orders", "store" });
+    }
+
+    @Test
     void filesAreThoseOfTheChosenApplication() {
         // given an administrator who has chosen an application, and gone to another page
         Visitor alice = STORE.visitor("alice").open("");

@@ -95,6 +95,8 @@ class ConsoleManyApplicationsIT {
     @Test
     void whatAFollowerReportsStaysText() {
         FailedReader failed = new FailedReader("bean" + MARKUP, "reason" + MARKUP);
+        // A failure names its build only if there are several.
+        follow(new ApplicationBuild("name" + MARKUP, "another", List.of("prod")));
         follow(new ApplicationBuild("name" + MARKUP, "<b>build</b>", List.of("prod")))
                 .reportCondition(BuildInstances.one("node" + MARKUP, 0, List.of("old" + MARKUP), List.of(failed))
                         .with(Map.of(failed, List.of("rejected" + MARKUP)), Map.of("started" + MARKUP, "values" + MARKUP)));
@@ -105,6 +107,7 @@ class ConsoleManyApplicationsIT {
                 .forEach(text -> alice.sees(text + MARKUP));
         alice.sees("<b>build</b>");
         assertThat(alice.page().locator(".injected")).hasCount(0);
+        assertThat(alice.find(".applications li", MARKUP)).containsText("2 instances in 2 builds");
         alice.find(".applications a", MARKUP).click();
         assertThat(alice.page().locator("#application")).hasValue("name" + MARKUP);
         assertThat(alice.page().locator(".injected")).hasCount(0);

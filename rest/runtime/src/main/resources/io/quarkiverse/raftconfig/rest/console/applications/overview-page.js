@@ -98,6 +98,7 @@ export class OverviewPage extends Part {
         const troubled =
             rows.filter(({ troubles }) => troubles.length).length +
             stopped.filter((name) => applications.failsToStart(name) || applications.sizeOf(name)?.nearlyFull).length;
+        const listed = rows.filter(({ name, troubles }) => troubles.length || frame.application || !applications.isStore(name));
         const gaps = this.#gaps();
         const isFine = !troubled && !gaps.length && session.canWrite && rows.length > 0;
         const fine = frame.application ? 'oneIsFine' : session.may('read', '') ? 'allAreFine' : 'yoursAreFine';
@@ -127,10 +128,14 @@ export class OverviewPage extends Part {
                       ${planList(plans, PLANS_MAX)}`
                 : nothing}
             <h3>${t('applications')}</h3>
-            <ul class="applications">
-                ${rows.map((application) => row(application, applications.isCurrent, applications.sizeOf(application.name)))}
-                ${stopped.map((name) => stoppedRow(name, applications.sizeOf(name)))}
-            </ul>
+            ${listed.length || stopped.length
+                ? html`<ul class="applications">
+                      ${listed.map((it) => row(it, applications.isCurrent, applications.sizeOf(it.name)))}
+                      ${stopped.map((name) => stoppedRow(name, applications.sizeOf(name)))}
+                  </ul>`
+                : applications.isCurrent
+                  ? html`<p class="muted">${t('noneConnected')}</p>`
+                  : nothing}
             ${session.caller.admin && !frame.application && !session.isFollower ? newApplication() : nothing}
         </section>`;
     }
@@ -161,12 +166,12 @@ function restart(application, build, properties) {
  * @param {Size | undefined} size
  */
 function row({ name, instances, builds, troubles }, isCurrent, size) {
-    const ids = builds.map((build) => (builds.length > 1 ? `${build.id} × ${build.instances}` : build.id));
+    const several =
+        builds.length > 1 ? html`<span title=${t('buildHint')}>${t('inBuilds', { n: builds.length })}</span>` : nothing;
     return html`<li>
         <a translate="no" href=${addressOf('', name)}>${visible(name)}</a>
         <span class=${troubles.length ? 'bad' : 'good'}>${troubles.join(', ') || (isCurrent ? t('state.fine') : '')}</span>
-        <span class="muted">${t('instances', { n: instances })}</span>
-        <span class="muted" title=${t('buildHint')}>${visible(t('buildIs', { id: ids.join(', ') }))}</span>
+        <span class="muted">${t('instances', { n: instances })} ${several}</span>
         ${room(size)}
     </li>`;
 }

@@ -120,6 +120,16 @@ export class Applications extends Part {
         return this.sizes.find(({ application }) => application === name);
     }
 
+    /**
+     * Whether an application is just the store: it declares no properties, and has no own ones.
+     *
+     * @param {string} name
+     */
+    isStore(name) {
+        const { choice } = this.app;
+        return name === choice.here && choice.isOnlyStore && !this.sizeOf(name);
+    }
+
     /** @param {string} name of an application */
     failsToStart(name) {
         return this.failedStarts.some(({ application }) => application === name);
@@ -172,9 +182,9 @@ export class Applications extends Part {
     /** All that the user can choose. */
     get names() {
         const failing = this.failedStarts.map(({ application }) => application);
-        return [
-            ...new Set([...this.all.map(({ name }) => name), ...failing, ...this.ofUser, ...this.absent, ...this.gone]),
-        ].sort();
+        return [...new Set([...this.all.map(({ name }) => name), ...failing, ...this.ofUser, ...this.absent, ...this.gone])]
+            .filter((name) => !this.isStore(name))
+            .sort();
     }
 
     /** The profiles that have stored values, but no running instance. They may be applications that are down. */

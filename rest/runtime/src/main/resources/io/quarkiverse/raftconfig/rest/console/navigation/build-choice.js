@@ -69,9 +69,12 @@ export class BuildChoice extends Part {
         if (applications.hasOthers || frame.name || session.caller.applications?.length) {
             return true;
         }
-        // This node only stores values for others, as the ready-made store does.
-        const isOnlyStore = this.#declaredHere?.length === 0 && this.#profilesHere.includes(this.here);
-        return isOnlyStore && applications.isCurrent === true;
+        return this.isOnlyStore && applications.isCurrent === true;
+    }
+
+    /** Whether this node only stores values for others, as the ready-made store does. */
+    get isOnlyStore() {
+        return this.#declaredHere?.length === 0 && this.#profilesHere.includes(this.here);
     }
 
     /** Whether the page shows what is stored, and not what one application reads. */
