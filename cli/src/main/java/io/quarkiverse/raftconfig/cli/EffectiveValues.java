@@ -48,7 +48,8 @@ final class EffectiveValues {
             boolean hasOtherForm = found.stream().map(it -> it.text("name"))
                     .anyMatch(it -> it.equals(whole) || it.startsWith(name + "["));
             return new CommandFailure(ExitCode.NOT_FOUND, hasOtherForm
-                    ? application + " gets this list under other names. To see them, run list " + whole + " --effective."
+                    ? application + " gets this list under other names. To see them, run list " + whole + " --app "
+                            + application + " --effective."
                     : "Nothing is stored for " + name + ", and " + application
                             + " reports no value for it. It reports only the properties that it declares.");
         });

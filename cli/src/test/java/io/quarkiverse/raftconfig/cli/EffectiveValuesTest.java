@@ -83,7 +83,7 @@ class EffectiveValuesTest {
         assertThat(list("countries")).containsExactly("countries FR its own stored value");
         assertThat(list("countries[")).isEmpty();
         assertThat(store.requests()).last().extracting(FakeStore.Received::target).asString().contains("prefix=countries&");
-        assertThat(get("countries[1]").failure(5)).contains("run list countries --effective");
+        assertThat(get("countries[1]").failure(5)).contains("run list countries --app orders --effective");
     }
 
     @Test
@@ -92,7 +92,7 @@ class EffectiveValuesTest {
 
         assertThat(list("countries")).containsExactly("countries[0] FR its own stored value",
                 "countries[1] AT application.yaml");
-        assertThat(get("countries").failure(5)).contains("run list countries --effective");
+        assertThat(get("countries").failure(5)).contains("run list countries --app orders --effective");
     }
 
     @Test
@@ -108,7 +108,8 @@ class EffectiveValuesTest {
         storeForYaml("{'name':'countries','value':'FR','effective':false,"
                 + "'shadowedBy':{'name':'countries[0]','source':'EnvConfigSource','ordinal':300}}");
 
-        assertThat(list("countries")).extracting(line -> line.split(" ")[0]).containsExactly("countries[0]", "countries[1]");
+        assertThat(list("countries")).extracting(line -> line.substring(0, line.indexOf(' '))).containsExactly("countries[0]",
+                "countries[1]");
     }
 
     @Test
