@@ -84,6 +84,7 @@ class DevUiPageTest {
         put("till.cards", "amex");
 
         assertThat(call("list", Map.of()).encode()).contains("amex").doesNotContain("visa");
+        call("remove", Map.of("name", "till.cards"));
     }
 
     private static void showsWhyAValueIsRejected() throws Exception {
