@@ -124,7 +124,8 @@ public class BodiesApiChapter {
             assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
             assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
         }
-        assertTooLarge(client.send(request.PUT(inChunks(padded(PUT_BYTES_MAX + 1))).build(), HttpResponse.BodyHandlers.ofString()));
+        assertTooLarge(
+                client.send(request.PUT(inChunks(padded(PUT_BYTES_MAX + 1))).build(), HttpResponse.BodyHandlers.ofString()));
     }
 
     @Test

@@ -54,8 +54,9 @@ final class OperationRunner {
             BiFunction<ApiCall, Response, Response> convert) {
         boolean isStranger = !Caller.of(call).rights().have(Right.READ);
         MemoryClaim memory = call.memory();
-        Uni<ResponseBuilder> result = RequestBodyReader.afterBody(call.context(), () -> memory.run(() -> operation.apply(call)));
- return memory.keptDuring(onEventLoop(result)
+        Uni<ResponseBuilder> result = RequestBodyReader.afterBody(call.context(),
+                () -> memory.run(() -> operation.apply(call)));
+        return memory.keptDuring(onEventLoop(result)
                 .map(it -> isStranger ? Responses.withoutHeaders(it) : responses.withHeaders(it))
                 .onFailure().recoverWithItem(failure -> {
                     Problem problem = problemOf(failure);

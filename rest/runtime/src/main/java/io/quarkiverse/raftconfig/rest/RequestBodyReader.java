@@ -1,10 +1,8 @@
 package io.quarkiverse.raftconfig.rest;
 
-import io.smallrye.mutiny.Uni;
-import java.util.concurrent.CompletableFuture;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
@@ -13,6 +11,7 @@ import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.MemoryClaim;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -23,7 +22,8 @@ import io.vertx.ext.web.RoutingContext;
  * Reads a body that is large or has no {@code Content-Length}, and checks it while it arrives: its size, its beginning, and the
  * memory that it needs. Quarkus REST would first read all of it, and keep three copies.
  * <p>
- * Quarkus REST gets the request at once, with an empty body, and {@link OperationRunner} waits for the real one. It could not get
+ * Quarkus REST gets the request at once, with an empty body, and {@link OperationRunner} waits for the real one. It could not
+ * get
  * the request later, because it fails for one of HTTP/2 that has ended. Runs on the event loop of the request.
  */
 final class RequestBodyReader {
@@ -46,16 +46,14 @@ final class RequestBodyReader {
     private int length;
     private int lengthAtLastCheck;
     private long timer;
-    
 
-    
     RequestBodyReader(RoutingContext context, BodyLimit kind, long bytesMax, Supplier<Problem> tooLarge, MemoryClaim memory) {
         this.context = context;
         this.kind = kind;
         this.bytesMax = bytesMax;
         this.tooLarge = tooLarge;
         this.memory = memory;
-        
+
         this.announced = contentLength(context.request());
     }
 
@@ -109,8 +107,8 @@ final class RequestBodyReader {
 
     private void append(Buffer chunk) {
         if (end.isDone()) {
- return;
- }
+            return;
+        }
         try {
             long needed = length + (long) chunk.length();
             if (needed > bytesMax) {
@@ -128,16 +126,16 @@ final class RequestBodyReader {
             length += chunk.length();
         } catch (Problem | LimitExceeded e) {
             if (!context.response().headWritten()) {
- UnreadBody.skipAndClose(context, true);
- }
- fail(e);
+                UnreadBody.skipAndClose(context, true);
+            }
+            fail(e);
         }
     }
 
     private void closeIfStuck() {
         if (length - lengthAtLastCheck < PROGRESS_BYTES_MIN) {
             HttpInternals.disconnect(context);
- fail(incomplete());
+            fail(incomplete());
         }
         lengthAtLastCheck = length;
     }

@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.rest;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.Response;
@@ -19,11 +18,9 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 
 /**
@@ -34,7 +31,6 @@ import io.vertx.ext.web.RoutingContext;
  */
 @Singleton
 public class RequestFilter {
-    
 
     private final Responses responses;
     private final Authentication authentication;
@@ -153,7 +149,8 @@ public class RequestFilter {
             return;
         }
         if (RequestBodyReader.isNeededFor(context.request())) {
-            new RequestBodyReader(context, kind, max, () -> kind.exceeded(max, limits), budget.claimOf(context, caller::account))
+            new RequestBodyReader(context, kind, max, () -> kind.exceeded(max, limits),
+                    budget.claimOf(context, caller::account))
                     .takeOver(intervals.stuck());
         }
         context.next();

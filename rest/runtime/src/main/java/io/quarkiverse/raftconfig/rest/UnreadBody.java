@@ -23,11 +23,16 @@ final class UnreadBody {
     static void skipAndClose(RoutingContext context, boolean hasRight) {
         HttpServerRequest request = context.request();
         AtomicBoolean isSending = new AtomicBoolean();
-        if (!request.isEnded()) {
- request.handler(chunk -> isSending.set(hasRight)).resume();
- }
         // Other requests may use the same connection of HTTP/2.
-        if (request.version() != HttpVersion.HTTP_2) {
+        boolean closes = request.version() != HttpVersion.HTTP_2;
+        if (!request.isEnded()) {
+            request.handler(chunk -> isSending.set(hasRight)).endHandler(end -> {
+                if (closes && context.response().ended()) {
+                    request.connection().close();
+                }
+            }).resume();
+        }
+        if (closes) {
             context.response().putHeader("Connection", "close");
             context.vertx().setPeriodic(LINGER_MILLIS, timer -> {
                 if (!isSending.getAndSet(false) && (context.response().ended() || context.response().closed())) {
@@ -36,5 +41,5 @@ final class UnreadBody {
                 }
             });
         }
- }
+    }
 }

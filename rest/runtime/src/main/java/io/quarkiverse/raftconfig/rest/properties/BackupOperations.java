@@ -93,13 +93,12 @@ public final class BackupOperations {
         }
     }
 
-    
     private Backup read(byte[] file) {
         try {
             Backup.requireIntact(file);
             if (file.length > BESIDE_DATA_BYTES_MAX) {
- client.writer().requireEmptyStore();
- }
+                client.writer().requireEmptyStore();
+            }
             return Backup.read(file);
         } catch (MalformedStateException e) {
             throw invalid(e);
