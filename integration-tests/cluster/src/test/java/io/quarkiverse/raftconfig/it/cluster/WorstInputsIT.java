@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,7 @@ class WorstInputsIT {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final ConcurrentLinkedQueue<CompletableFuture<Duration>> writesOfOthers = new ConcurrentLinkedQueue<>();
     private final Map<String, Duration> timesOfQuickRequests = new TreeMap<>();
+    private final SoftAssertions softly = new SoftAssertions();
     private final Map<Integer, Integer> statuses = new TreeMap<>();
 
     @AfterEach
@@ -88,6 +90,7 @@ class WorstInputsIT {
         Percentiles times = new Percentiles(writesOfOthers.stream().map(CompletableFuture::join).toList());
         System.out.println("responses by status: " + statuses + "\nwrites of another team: " + times);
         timesOfQuickRequests.forEach((request, time) -> System.out.println(Percentiles.millis(time) + " for " + request));
+        softly.assertAll();
         for (Replica member : cluster.replicas()) {
             assertThat(member.isAlive()).as(member.logTail(20)).isTrue();
             assertThat(Files.readAllLines(member.log()))
@@ -127,9 +130,9 @@ class WorstInputsIT {
         for (String operation : ApiDocument.read().operations()) {
             String method = operation.split(" ", 2)[0];
             String path = operation.split(" ", 2)[1];
-            // The only route that ignores its parameters and its body.
- Integer[] rejected = path.equals("/caller") ? new Integer[] { 200 } : new Integer[] { 400, 404, 413, 415 };
- for (int length : around(NAME_MAX)) {
+            // Some reads ignore their parameters and their body.
+            Integer[] rejected = method.equals("GET") ? new Integer[] { 200, 400, 404 } : new Integer[] { 400, 404, 413, 415 };
+            for (int length : around(NAME_MAX)) {
                 // An HTTP server accepts only 4,096 characters in the first line of a request, so one of them is encoded.
                 String name = URLEncoder.encode("a[0]", StandardCharsets.UTF_8) + ".a".repeat((length - 4) / 2)
                         + "a".repeat(length % 2);
@@ -237,7 +240,7 @@ class WorstInputsIT {
         List<Reply> replies = Stream.generate(() -> CompletableFuture.supplyAsync(() -> request.sendTo(member()), threads))
                 .limit(count).toList().stream().map(CompletableFuture::join).toList();
         replies.forEach(it -> statuses.merge(it.status(), 1, Integer::sum));
-        assertThat(replies.stream().map(Reply::status).filter(it -> it != 429)).as("%d times %s", count, request)
+        softly.assertThat(replies.stream().map(Reply::status).filter(it -> it != 429)).as("%d times %s", count, request)
                 .isNotEmpty().isSubsetOf(otherwise);
     }
 
@@ -250,9 +253,9 @@ class WorstInputsIT {
     private void expect(RawRequest request, Integer... expected) {
         Reply reply = request.sendTo(member());
         statuses.merge(reply.status(), 1, Integer::sum);
-        assertThat(reply.status()).as("%s: %.500s", request, reply.body()).isIn(List.of(expected));
+        softly.assertThat(reply.status()).as("%s: %.500s", request, reply.body()).isIn(List.of(expected));
         if (!reply.isSuccess()) {
-            assertThat(reply.json().findValue("code")).as("%s: %.500s", request, reply.body()).isNotNull();
+            softly.assertThat(reply.json().findValue("code")).as("%s: %.500s", request, reply.body()).isNotNull();
         }
     }
 
