@@ -20,6 +20,7 @@ public final class Fuzzer {
 
     private static final Path DIRECTORY = Path.of("target", "fuzz");
     private static final int LARGE_BYTES = 256 << 10;
+    private static final String RUNS = "stat::number_of_executed_units: ";
 
     private Fuzzer() {
     }
@@ -47,7 +48,7 @@ public final class Fuzzer {
         for (int i = 0; i < seeds.size(); i++) {
             Files.write(corpus.resolve("seed-" + i), seeds.get(i));
         }
-        runJazzer(target, corpus, seconds - seconds / 4);
+        String runs = runJazzer(target, corpus, seconds - seconds / 4);
 
         List<byte[]> samples = new ArrayList<>();
         try (Stream<Path> files = Files.list(corpus)) {
@@ -63,7 +64,7 @@ public final class Fuzzer {
         while (System.nanoTime() - end < 0) {
             check(target, generators.get(large++ % 2).large(LARGE_BYTES));
         }
-        System.out.println(target.id() + ": no finding; " + samples.size() + " inputs in the corpus, " + large + " large ones");
+        System.out.println(target.id() + ": no finding in " + runs + " inputs of Jazzer and " + large + " large ones");
     }
 
     /** As {@link Target#check}, and keeps an input that fails. */
@@ -77,7 +78,8 @@ public final class Fuzzer {
         }
     }
 
-    private static void runJazzer(Target target, Path corpus, long seconds) throws IOException, InterruptedException {
+    /** Returns how many inputs it has tried. */
+    private static String runJazzer(Target target, Path corpus, long seconds) throws IOException, InterruptedException {
         Path directory = corpus.resolveSibling("");
         Path log = directory.resolve("jazzer.log");
         Process jazzer = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx512m",
@@ -89,11 +91,13 @@ public final class Fuzzer {
                 "-artifact_prefix=" + directory + "/", "-max_total_time=" + seconds, "-max_len=4096", "-timeout=120",
                 "-print_final_stats=1", corpus.toString()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
-            if (jazzer.waitFor() != 0) {
-                List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+            int exitCode = jazzer.waitFor();
+            List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+            if (exitCode != 0) {
                 throw new AssertionError("Jazzer has failed for " + target.id() + "; see " + log + "\n"
                         + lines.stream().dropWhile(it -> !it.startsWith("==")).limit(30).collect(Collectors.joining("\n")));
             }
+            return lines.stream().filter(it -> it.startsWith(RUNS)).findFirst().orElseThrow().substring(RUNS.length());
         } finally {
             jazzer.destroy();
         }
@@ -104,6 +108,11 @@ public final class Fuzzer {
         private static final Target TARGET = chosen().get(0);
 
         private JazzerEntry() {
+        }
+
+        /** Jazzer instruments a class when it is loaded. That takes seconds, which must not count as fuzzing. */
+        public static void fuzzerInitialize() {
+            TARGET.seeds().forEach(TARGET.parser::read);
         }
 
         public static void fuzzerTestOneInput(byte[] input) {
