@@ -181,6 +181,21 @@ class FollowingNodesTest {
     }
 
     @Test
+    void aFollowerThatServesCountsARequestOfATokenOnlyUntilItsAnswer() throws Exception {
+        // given the holder of a token behind a follower that serves
+        startMember("orders.");
+        int port = Ports.free();
+        follow(memberPort,
+                Map.of("peer.secret", SECRET, "followers.host", "127.0.0.1", "followers.port", String.valueOf(port)));
+        EmbeddedNode holder = follow(port, Map.of("follow-token", SharedFollowerToken.of(SECRET).text()));
+
+        // then it can make more requests, one by one, than it may have in progress
+        for (int i = 0; i < 700; i++) {
+            assertThat(holder.node().readLinearizable(TIMEOUT.toMillis())).succeedsWithin(ONE_MINUTE);
+        }
+    }
+
+    @Test
     void aFollowerWhosePortIsInUseFailsToStartAlsoWithAKeptState() throws Exception {
         // given a follower that has kept a state
         startMember("orders.");

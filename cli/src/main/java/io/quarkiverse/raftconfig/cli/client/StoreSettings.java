@@ -24,9 +24,7 @@ import io.quarkiverse.raftconfig.cli.terminal.ByteOrderMark;
 /**
  * The settings of one store. For {@code staging}, the setting {@code user} comes from the first of these:
  * {@code RAFT_CONFIG_STAGING_USER}, {@code staging.user} in the file of stores, {@code RAFT_CONFIG_USER}. {@link #user} is an
- * exception.
- * Errors never repeat a
- * URL or a line of the file, because these may have a password.
+ * exception. Errors never repeat a URL or a line of the file, because these may have a password.
  */
 public final class StoreSettings {
     private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]*");

@@ -14,8 +14,7 @@ import java.util.stream.Collectors;
 
 /**
  * The standard streams. Results go to {@code out}; errors, progress and questions go to {@code err}. Reports are escaped also
- * for a
- * pipe, because that may end in a terminal.
+ * for a pipe, because that may end in a terminal.
  *
  * @param inputKind may take some milliseconds, like {@code outputKind}
  */

@@ -21,8 +21,8 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 
 /**
- * Runs the operation of an HTTP request, and turns its result or failure into the response. A small request stays on its event
- * loop, and a large one continues on worker threads: its {@link MemoryClaim} decides.
+ * Runs the operation of an HTTP request, and turns its result or failure into the response. An operation begins on the event
+ * loop, or on a worker thread if its {@link MemoryClaim} is large.
  */
 final class OperationRunner {
     private final Responses responses;

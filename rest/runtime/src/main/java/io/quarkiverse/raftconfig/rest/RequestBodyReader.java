@@ -23,8 +23,7 @@ import io.vertx.ext.web.RoutingContext;
  * memory that it needs. Quarkus REST would first read all of it, and keep three copies.
  * <p>
  * Quarkus REST gets the request at once, with an empty body, and {@link OperationRunner} waits for the real one. It could not
- * get
- * the request later, because it fails for one of HTTP/2 that has ended. Runs on the event loop of the request.
+ * get the request later, because it fails for one of HTTP/2 that has ended. Runs on the event loop of the request.
  */
 final class RequestBodyReader {
     /** Quarkus REST reads a body up to this size, so the filters of the application can see it. */
@@ -53,7 +52,6 @@ final class RequestBodyReader {
         this.bytesMax = bytesMax;
         this.tooLarge = tooLarge;
         this.memory = memory;
-
         this.announced = contentLength(context.request());
     }
 

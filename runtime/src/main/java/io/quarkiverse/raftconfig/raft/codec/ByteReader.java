@@ -33,8 +33,7 @@ public final class ByteReader {
 
     /**
      * From now on, rejects more than {@code elements} in all lists together. An element of four bytes can take ten times as
-     * much
-     * memory. A slice may have as many as are left.
+     * much memory. A slice may have as many as are left.
      */
     public ByteReader limitedTo(int elements) {
         elementsLeft = elements;

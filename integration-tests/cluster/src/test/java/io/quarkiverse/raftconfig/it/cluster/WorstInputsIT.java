@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
+import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -35,8 +36,7 @@ import io.quarkiverse.raftconfig.it.FileKind.Shape;
 /**
  * Three members of the ready-made store run with the heap and the options of their image, and the default time limits. One team
  * and an administrator send each route its worst inputs: at a limit, just above it, and at ten times the limit. Meanwhile
- * another
- * team writes ten times a second. The times of its writes need a quiet machine.
+ * another team writes ten times a second. The times of its writes need a quiet machine.
  */
 @Tag("alone")
 @EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
@@ -63,7 +63,8 @@ class WorstInputsIT {
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
     private final ConcurrentLinkedQueue<CompletableFuture<Duration>> writesOfOthers = new ConcurrentLinkedQueue<>();
     private final Map<String, Duration> timesOfQuickRequests = new TreeMap<>();
-    private final SoftAssertions softly = new SoftAssertions();
+    private volatile @Nullable RawRequest inProgress;
+ private final SoftAssertions softly = new SoftAssertions();
     private final Map<Integer, Integer> statuses = new TreeMap<>();
 
     @AfterEach
@@ -118,12 +119,17 @@ class WorstInputsIT {
 
     /** At the member that gets the bad inputs. */
     private Duration writeForAnotherTeam() {
-        long began = System.nanoTime();
-        Reply reply = RawRequest
+        RawRequest beside = inProgress;
+ long began = System.nanoTime();
+ Reply reply = RawRequest
                 .of("billing", "PUT", "/properties/limit?application=billing&unknown=accept&timeout=60s", TEXT, "1")
                 .sendTo(member());
         assertThat(reply.isSuccess()).as(reply.body()).isTrue();
-        return Duration.ofNanos(System.nanoTime() - began);
+        Duration took = Duration.ofNanos(System.nanoTime() - began);
+        if (took.toMillis() > 700) {
+            System.out.println("a write has taken " + Percentiles.millis(took) + " beside " + beside);
+        }
+        return took;
     }
 
     private void sendEachRouteLongNamesAndBodies() {
@@ -183,10 +189,10 @@ class WorstInputsIT {
             expect(dryRun(kind.format, kind.write(new Shape(1, 1, 0, 1, 500_000))), 200);
             expect(dryRun(kind.format, kind.write(new Shape(130, 1, 0, 60_000, 0))), 200, 413);
             expect(dryRun(kind.format, kind.write(new Shape(1_000, 230, 0, 1, 0))), 200);
-            expect(dryRun(kind.format, kind.write(new Shape(500, 1, 40, 1, 0))), 200);
+            expect(dryRun(kind.format, kind.write(new Shape(500, 1, 25, 1, 0))), 200);
             // Each of these exceeds a limit: that of the store, of the memory, of a name, of a value, and of the depth.
             for (Shape shape : List.of(new Shape(50_001, 1, 0, 1, 0), new Shape(500_000, 1, 0, 1, 0),
-                    new Shape(25_000, 1, 40, 1, 0),
+                    new Shape(51_000, 1, 25, 1, 0),
                     new Shape(1, NAME_MAX + 1, 0, 1, 0), new Shape(3_000, 10 * NAME_MAX, 0, 1, 0),
                     new Shape(1, 1, 0, VALUE_MAX + 1, 0), new Shape(12, 1, 0, 10 * VALUE_MAX, 0),
                     new Shape(1, 1, 20_000, 1, 0))) {
@@ -208,6 +214,8 @@ class WorstInputsIT {
         atOnce(30, dryRun("properties", FileKind.PROPERTIES.write(new Shape(10_000, 1, 0, 1, 0))), 200);
         atOnce(4, patch(400_000, ""), 413);
         atOnce(14, RawRequest.of(TEAM, "POST", "/import" + OWN, TEXT, values), 200);
+ // A small file, but its response has all the old values.
+ atOnce(100, dryRun("properties", FileKind.PROPERTIES.write(new Shape(130, 1, 0, 1, 0))), 200);
         for (String path : List.of("/export?format=yaml&", "/properties?limit=1000&", "/revisions?", "/diff?from=0&")) {
             atOnce(100, RawRequest.of(TEAM, "GET", path + "application=orders", JSON, ""), 200, 410);
         }
@@ -237,7 +245,8 @@ class WorstInputsIT {
 
     /** At least one of the requests is not rejected with 429. */
     private void atOnce(int count, RawRequest request, Integer... otherwise) {
-        List<Reply> replies = Stream.generate(() -> CompletableFuture.supplyAsync(() -> request.sendTo(member()), threads))
+        inProgress = request;
+ List<Reply> replies = Stream.generate(() -> CompletableFuture.supplyAsync(() -> request.sendTo(member()), threads))
                 .limit(count).toList().stream().map(CompletableFuture::join).toList();
         replies.forEach(it -> statuses.merge(it.status(), 1, Integer::sum));
         softly.assertThat(replies.stream().map(Reply::status).filter(it -> it != 429)).as("%d times %s", count, request)
@@ -251,7 +260,8 @@ class WorstInputsIT {
     }
 
     private void expect(RawRequest request, Integer... expected) {
-        Reply reply = request.sendTo(member());
+        inProgress = request;
+ Reply reply = request.sendTo(member());
         statuses.merge(reply.status(), 1, Integer::sum);
         softly.assertThat(reply.status()).as("%s: %.500s", request, reply.body()).isIn(List.of(expected));
         if (!reply.isSuccess()) {

@@ -68,6 +68,11 @@ class LargeResponseSenderTest {
                         .contains("Retry-After: 1");
             }
 
+            // and so does a small import that would list many old values
+            given().contentType("text/plain").header("If-Match", "*").body("a=1").post(V1 + "/import?mode=replace&dryRun=true")
+                    .then()
+                    .statusCode(429);
+
             // and small responses still work
             given().get(LIST + "/large.a.0").then().statusCode(200);
         }

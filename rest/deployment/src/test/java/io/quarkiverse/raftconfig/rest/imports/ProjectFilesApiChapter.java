@@ -213,12 +213,13 @@ public class ProjectFilesApiChapter {
 
     @Test
     void aNameThatIsTooLongIsRejectedOrSkipped() {
-        String file = "shop.town=Ulm\na" + "[0]".repeat(20_000) + "=1";
+        String file = "shop.town=Ulm\na[1]=1\na" + "[0]".repeat(20_000) + "=1";
 
         take("properties", file).statusCode(400).body("violations.code", contains("name-too-long"));
 
         Imports.file("properties", file).post(Imports.IMPORT + "?skip=refused").then().statusCode(200)
-                .body("changes.name", contains("shop.town")).body("skipped.code", contains("name-too-long"));
+                .body("changes.name", contains("shop.town"))
+                .body("skipped.code", contains("name-too-long", "list-not-importable"));
     }
 
     @Test

@@ -83,7 +83,7 @@ public record ApplicationRetirement(Node node, ConfigClient client, WriteRespons
         Transaction transaction = new Transaction(request.caller().name(),
                 request.commentOrDefault(request.comment(), "Retirement of " + application), null, List.of())
                 .expecting(state.revision()).withExpectedPrefix(prefix);
-        request.memory().add(MemoryEstimates.ofWritten(state.table().after(prefix, null)));
+        request.memory().addForStored(MemoryEstimates.ofWritten(state.table().after(prefix, null)));
         Write write = request.write(new RetirementWrite(application), transaction).with(Write.Option.AFTER_READ);
         return client.write(write).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(written -> {
             ObjectNode view = view(application, state, request);

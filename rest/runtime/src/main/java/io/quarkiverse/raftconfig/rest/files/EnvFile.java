@@ -11,8 +11,7 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
  * Reads {@code .env} files, in the syntax that shells, Docker Compose and the dotenv libraries have in common. Quarkus reads
- * such
- * a file as {@code .properties}, which would keep {@code export} and the quotes. Variables in a value are not expanded.
+ * such a file as {@code .properties}, which would keep {@code export} and the quotes. Variables in a value are not expanded.
  */
 final class EnvFile {
     private static final String BLANKS = "\\h*+";

@@ -16,11 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
-import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
 /**
  * Collects the values of a file by name while it is read, up to the limits of an import. These count the resulting names and
@@ -41,7 +39,7 @@ public final class FileValueCollector {
     private final Map<String, @Nullable String> document = new LinkedHashMap<>();
     private final SpringDocuments spring = new SpringDocuments();
     private final Set<String> variables = new TreeSet<>();
-    private final List<CodedViolation> leftOut = new ArrayList<>();
+    private final List<CodedReason> otherObjects = new ArrayList<>();
     private final FileLimits limits;
     private final int depth;
     private long charactersOfDocument;
@@ -72,13 +70,11 @@ public final class FileValueCollector {
     }
 
     /** @param value null for a name without a value */
-    void add(String name, @Nullable String value) {
-        charactersOfDocument += length(name, value);
+    void add(String written, @Nullable String value) {
+        charactersOfDocument += length(written, value);
         limits.requireRoomForCharacters(characters + charactersOfDocument);
-        limits.countText(name.length());
-        if (leavesOutLongName(name)) {
-            return;
-        }
+        limits.countText(written.length());
+        String name = shortened(written);
         limits.claim(MemoryEstimates.NODE + name.length());
         if (value != null) {
             // The order decides between names with several profiles.
@@ -88,18 +84,17 @@ public final class FileValueCollector {
         limits.requireRoomFor(2L * document.size());
     }
 
-    /** Nothing else may look at such a name, because the work for its parts grows with the square of its length. */
-    private boolean leavesOutLongName(String name) {
-        boolean isLong = name.length() > PropertyName.BYTES_MAX;
-        if (isLong) {
-            leaveOut(ReasonCode.NAME_TOO_LONG.of(PropertyName.BYTES_MAX).at(RequestChecks.printable(name)));
-        }
-        return isLong;
+    /**
+     * Cuts a name that is too long, because the work for its parts grows with the square of its length. The rest is never
+     * valid, even without its profile, so the import rejects or skips it like any invalid name.
+     */
+    private static String shortened(String name) {
+        return name.length() > PropertyName.BYTES_MAX ? name.substring(0, PropertyName.BYTES_MAX) + '\u2026' : name;
     }
 
     /** Notes that {@code name} comes from a place where it may be the name of an environment variable. */
     void markVariable(String name) {
-        if (VARIABLE.matcher(name).matches()) {
+        if (name.length() <= PropertyName.BYTES_MAX && VARIABLE.matcher(name).matches()) {
             variables.add(name);
         }
     }
@@ -109,20 +104,20 @@ public final class FileValueCollector {
         return Collections.unmodifiableSet(variables);
     }
 
-    void leaveOut(CodedViolation part) {
-        limits.claim(MemoryEstimates.ofWritten(part.name(), part.message()));
-        leftOut.add(part);
+    void addOtherObject(CodedReason reason) {
+        limits.claim(MemoryEstimates.ofWritten("", reason.message()));
+        otherObjects.add(reason);
     }
 
-    /** The names that are too long, and the objects of Kubernetes that have no properties. */
-    public List<CodedViolation> leftOut() {
-        return Collections.unmodifiableList(leftOut);
+    /** The objects of Kubernetes that were left out, because they have no properties. */
+    public List<CodedReason> otherObjects() {
+        return List.copyOf(otherObjects);
     }
 
     /** Takes over what was found in a part of this file, besides its values. */
     void addNotesOf(FileValueCollector part) {
         variables.addAll(part.variables);
-        leftOut.addAll(part.leftOut);
+        otherObjects.addAll(part.otherObjects);
     }
 
     /** Values count only after this. */
@@ -133,10 +128,8 @@ public final class FileValueCollector {
         charactersOfDocument = 0;
     }
 
-    private void keep(String name, @Nullable String value) {
-        if (leavesOutLongName(name)) {
-            return;
-        }
+    private void keep(String withProfiles, @Nullable String value) {
+        String name = shortened(withProfiles);
         ParsedName parsed = ParsedName.of(name);
         String profiles = parsed.profile();
         if (profiles == null || !profiles.contains(",")) {

@@ -76,7 +76,7 @@ final class TreeReader {
     }
 
     private void leaveOut(Map<@Nullable String, Node> object) {
-        values.leaveOut(ConfigMap.otherObject(object, documents, it -> members(it, 1)).at("body"));
+        values.addOtherObject(ConfigMap.otherObject(object, documents, it -> members(it, 1)));
     }
 
     /** Their order has no meaning, so none may override another. */

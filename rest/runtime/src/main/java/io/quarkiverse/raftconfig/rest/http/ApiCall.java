@@ -43,6 +43,7 @@ public final class ApiCall {
     private final MemoryClaim memory;
     private final RequestChecks checks = new RequestChecks();
     private final SortedSet<String> known = new TreeSet<>();
+    private boolean isApplicationChecked;
 
     /** @param sent the body that Quarkus REST has read; null if there is none, or {@code RequestBodyReader} has read it */
     public ApiCall(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent, TimeLimits limits,
@@ -170,9 +171,10 @@ public final class ApiCall {
      * @throws Problem at once if the name is too long
      */
     public String stored(String field, String name) {
-        boolean isFirstName = !known.contains("application");
+
         String application = get("application");
-        if (application != null && isFirstName) {
+        if (application != null && !isApplicationChecked) {
+            isApplicationChecked = true;
             checks.application(application);
         }
         if (application != null && name.startsWith("%")) {

@@ -11,9 +11,8 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /**
  * The memory that one request needs, by the figures of {@link MemoryEstimates}. A request adds to its claim before it
- * allocates,
- * and keeps the claim until its response is sent. A <i>large</i> request counts towards the {@link MemoryBudget}, and does its
- * work on worker threads. Thread-safe.
+ * allocates, and keeps the claim until its response is sent. A <i>large</i> request counts towards the {@link MemoryBudget},
+ * and does its work on worker threads. Thread-safe.
  */
 public final class MemoryClaim {
     /** Enough for a value of 40 KB, or for a page of a hundred properties. That takes about a millisecond. */
@@ -23,6 +22,7 @@ public final class MemoryClaim {
     private final Supplier<SharedPermits.Account> caller;
     private SharedPermits.@Nullable Account account;
     private long neededBytes;
+    private long bytesForStored;
     private long countedBytes;
     private boolean isBackup;
     private boolean hasReservedRoom;
@@ -37,7 +37,7 @@ public final class MemoryClaim {
     /** A backup or a restore may need the whole heap, and the first one is admitted beside any other requests. */
     public synchronized void markAsBackup() {
         isBackup = true;
-        hasReservedRoom = hasReservedRoom || budget.reservedRoom.tryAcquire();
+        hasReservedRoom = hasReservedRoom || (!isAbandoned && budget.reservedRoom.tryAcquire());
     }
 
     /** @throws LimitExceeded if other requests leave too little memory, or if the heap is too small for this one */
@@ -66,6 +66,13 @@ public final class MemoryClaim {
                     "Other large requests use the memory that this node has for them. Retry later");
         }
         countedBytes += more;
+    }
+
+    /** As {@link #add}, for the stored properties that a write changes. If it makes several attempts, the largest counts. */
+    public synchronized void addForStored(long bytes) {
+        long more = Math.max(0, bytes - bytesForStored);
+        bytesForStored += more;
+        add(more);
     }
 
     /** Does {@code work} on this thread, or on a worker thread if the request is large. */

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.rest.http;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.properties.state.Backup;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * How many bytes of heap the parts of a request take at its peak, with all their copies. The figures are rounded up from the
@@ -46,6 +49,13 @@ public final class MemoryEstimates {
 
     public static long ofWritten(Collection<PropertyChange> changes) {
         return ofShown(changes) + (long) WRITTEN_PROPERTY * changes.size();
+    }
+
+    /** The stored properties that {@code changes} overwrite or remove. The response has their old values. */
+    public static long ofReplaced(List<Change> changes, ConfigTable stored) {
+        return changes.stream().mapToLong(change -> stored.get(change.name())
+                .map(old -> change.value() == null ? ofWritten(old.name(), old.value()) : ofText(old.value())).orElse(0L))
+                .sum();
     }
 
     /** A property in a response. */

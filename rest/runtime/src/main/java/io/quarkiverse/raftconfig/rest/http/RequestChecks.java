@@ -47,8 +47,7 @@ public final class RequestChecks {
 
     /**
      * Checks the length of a name, and returns the name. The time and the memory for the parts of a name grow with the square
-     * of
-     * its length, so this can't wait for other violations.
+     * of its length, so this can't wait for other violations.
      *
      * @throws Problem if it is too long
      */

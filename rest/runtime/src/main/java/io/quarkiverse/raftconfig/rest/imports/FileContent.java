@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.imports;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -13,8 +14,11 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
  *
  * @param values by stored name; null for names without a value, such as secrets in an export
  * @param variables the stored names among them that are those of environment variables
- * @param skipped the parts of the file that have no properties, and the names that are too long
+ * @param skipped the parts of the file that have no properties
  */
 record FileContent(SortedMap<String, @Nullable String> values, SortedSet<String> variables, List<CodedViolation> skipped) {
 
+    static FileContent of(SortedMap<String, @Nullable String> values) {
+        return new FileContent(values, Collections.emptySortedSet(), List.of());
+    }
 }

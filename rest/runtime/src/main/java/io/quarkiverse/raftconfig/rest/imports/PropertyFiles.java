@@ -100,7 +100,6 @@ public final class PropertyFiles {
             OverrideResolver overrideResolver,
             PropertyUsageAnalyzer usageAnalyzer, OverrideSearch overrideSearch, VariableNames variableNames,
             Supplier<Collection<ApplicationBuild>> builds) {
-
         this.writeResponses = writeResponses;
         this.client = client;
         this.names = client.validator().names();
@@ -224,18 +223,7 @@ public final class PropertyFiles {
         FlagdFile stored = FlagdFile.of(exported(table, application, options.prefix(), name -> true),
                 secretsIn(table, application), memory::add);
         FileValueCollector file = FlagdFile.read(text, format, limits).values(stored, limits);
-        return new FileContent(application.stored(file.byName(), name -> false), Collections.emptySortedSet(),
-                leftOut(file, options));
-    }
-
-    /** @throws Problem if the file has parts that can't be imported, and the client has not asked to skip them */
-    private static List<CodedViolation> leftOut(FileValueCollector file, ImportOptions options) {
-        List<CodedViolation> parts = file.leftOut().stream().limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList();
-        if (!parts.isEmpty() && !options.skipsRefused()) {
-            throw parts.stream().anyMatch(it -> it.reason().is(ReasonCode.NAME_TOO_LONG)) ? Problem.notImported(true, parts)
-                    : Problem.invalid(parts);
-        }
-        return parts;
+        return FileContent.of(application.stored(file.byName(), name -> false));
     }
 
     /**
@@ -246,7 +234,11 @@ public final class PropertyFiles {
         NonConfigFileDetector.rejectText(text, format);
         Predicate<String> isSecret = new ImportedSecrets(client.state().table(), names, Map.of())::isSecret;
         FileValueCollector file = format.read(text, limits);
-        List<CodedViolation> leftOut = leftOut(file, options);
+        List<CodedViolation> otherObjects = file.otherObjects().stream().limit(WriteValidator.IMPORT_VIOLATIONS_MAX)
+                .map(it -> it.at("body")).toList();
+        if (!otherObjects.isEmpty() && !options.skipsRefused()) {
+            throw Problem.invalid(otherObjects);
+        }
         List<ApplicationBuild> running = options.application().running(builds.get());
         options.application().requireOneApplication(running);
         String missing = options.application().missingProfile(file.byName().keySet(), running);
@@ -273,7 +265,7 @@ public final class PropertyFiles {
             throw Problem.invalid("body", ReasonCode.FILE_FOR_SOME_PROFILES.of());
         }
         return new FileContent(values, file.variables().stream().map(options.application()::stored)
-                .filter(it -> values.get(it) != null).collect(Collectors.toCollection(TreeSet::new)), leftOut);
+                .filter(it -> values.get(it) != null).collect(Collectors.toCollection(TreeSet::new)), otherObjects);
     }
 
     /**
@@ -323,10 +315,6 @@ public final class PropertyFiles {
         if (seen >= 0 && !state.reaches(seen)) {
             return repeated(file, request, state);
         }
-        if (file.options().replaces()) {
-            request.memory().add(MemoryEstimates.ofWritten(
-                    state.table().after(file.options().prefix(), null).filter(it -> !file.values().containsKey(it.name()))));
-        }
         return overrideSearch.replacedBy(file, state)
                 .flatMap(overrides -> draft(file, state, seen < 0 ? state.revision() : seen, Map.of(), overrides))
                 .flatMap(this::write);
@@ -361,6 +349,7 @@ public final class PropertyFiles {
         Import file = draft.file();
         ImportDiff diff = draft.diff();
         Set<String> variables = file.content().variables();
+        file.request().memory().addForStored(MemoryEstimates.ofReplaced(diff.changes(), draft.before()));
         return client.write(draft.write().with(Write.Option.AFTER_READ))
                 .onFailure(it -> it instanceof Refused && !variables.isEmpty())
                 .transform(refused -> VariableNames.explain(refused, variables))

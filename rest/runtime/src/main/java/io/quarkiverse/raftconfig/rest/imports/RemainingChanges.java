@@ -15,8 +15,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * The changes of an import that have not been left out yet. A file can have tens of thousands of changes, and as many reasons
- * to
- * leave some out, so the changes below a name are found without looking at the others.
+ * to leave some out, so the changes below a name are found without looking at the others.
  */
 final class RemainingChanges {
     /** Between a name and its profile in a key. It is sorted before each character of a valid name. */

@@ -32,7 +32,7 @@ import io.smallrye.mutiny.infrastructure.Infrastructure;
  */
 public final class BackupOperations {
 
-    /** A node that has data does not check the values of a larger backup, because it may have no memory for both. */
+    /** A backup above this size is decoded only if the store is empty, because the heap may not hold both states. */
     private static final int BESIDE_DATA_BYTES_MAX = 8 << 20;
 
     private final ConfigClient client;
@@ -44,7 +44,6 @@ public final class BackupOperations {
     public BackupOperations(ConfigClient client, WriteResponses writeResponses,
             Predicate<StoredToken> isValid) {
         this.isValid = isValid;
-
         this.client = client;
 
         this.writeResponses = writeResponses;

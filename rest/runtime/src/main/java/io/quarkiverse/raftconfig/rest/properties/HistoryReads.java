@@ -48,7 +48,6 @@ public final class HistoryReads {
 
     public HistoryReads(ConfigClient client, Node node) {
         this.node = node;
-
         this.client = client;
         this.names = client.validator().names();
     }

@@ -23,6 +23,7 @@ import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.TextDecoder;
@@ -156,6 +157,10 @@ public final class PropertyWrites {
     /** @param response unless the write waits for an approval */
     private Uni<ResponseBuilder> write(WriteRequest request, Transaction transaction,
             Function<CompletedWrite, Uni<ResponseBuilder>> response) {
+        if (transaction.changes().stream().anyMatch(it -> client.validator().names().needsApproval(it.name()))) {
+            // A proposal shows the old values.
+            request.memory().addForStored(MemoryEstimates.ofReplaced(transaction.changes(), client.state().table()));
+        }
         return client.write(request.write(ChangeWrite.KIND, transaction))
                 .flatMap(completed -> request.memory().run(() -> completed.proposal() == null
                         ? response.apply(completed)

@@ -67,7 +67,6 @@ public final class ProposalOperations {
             Function<String, Uni<?>> requireStopped) {
         this.requireStopped = requireStopped;
         this.node = node;
-
         this.writeResponses = writeResponses;
         this.client = client;
         this.names = client.validator().names();
@@ -133,7 +132,7 @@ public final class ProposalOperations {
         return client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft()))
                 .plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(state -> {
                     Proposal proposal = approvable(number, prefix, caller, state);
-                    call.memory().add(MemoryEstimates.ofWritten(state.differenceOf(proposal).changes()));
+                    call.memory().addForStored(MemoryEstimates.ofWritten(state.differenceOf(proposal).changes()));
                     Transaction approval = request.transaction(comment(proposal), List.of())
                             .expecting(request.matchedRevision()).withExpectedPrefix(prefix);
                     String lasts = proposal.options().trial();

@@ -62,7 +62,7 @@ public final class RollbackOperations {
         return Uni.createFrom().deferred(() -> {
             ClientVisibleState state = client.state().narrowedTo(prefix);
             if (toRevision <= state.revision() && state.reaches(toRevision)) {
-                call.memory().add(MemoryEstimates.ofWritten(state.diff(toRevision, state.revision(), prefix)));
+                call.memory().addForStored(MemoryEstimates.ofWritten(state.diff(toRevision, state.revision(), prefix)));
             }
             return client.write(write);
         }).runSubscriptionOn(Infrastructure.getDefaultWorkerPool())

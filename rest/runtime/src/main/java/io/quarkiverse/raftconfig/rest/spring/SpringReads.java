@@ -62,7 +62,6 @@ public final class SpringReads {
     private final ReadOptions confirmed;
 
     public SpringReads(ConfigClient client, OverrideResolver overrideResolver) {
-
         this.client = client;
         this.names = client.validator().names();
         this.overrideResolver = overrideResolver;

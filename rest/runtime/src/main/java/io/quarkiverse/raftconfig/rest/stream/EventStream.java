@@ -59,7 +59,6 @@ final class EventStream {
         this.watch = watch;
         this.selection = selection;
         this.encoder = encoder;
-
         this.intervals = intervals;
         this.expiresAtSeconds = expiresAtSeconds;
     }

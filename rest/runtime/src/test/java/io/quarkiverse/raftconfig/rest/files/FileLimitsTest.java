@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 import com.sun.management.ThreadMXBean;
 
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /** Files that are small or valid, and could still take gigabytes or minutes. */
@@ -30,12 +30,14 @@ class FileLimitsTest {
     }
 
     @Test
-    void aNameThatIsTooLongIsLeftOut() {
+    void aNameThatIsTooLongIsCutAndStaysInvalid() {
         String name = "a" + "[0]".repeat(20_000);
         for (FileValueCollector file : new FileValueCollector[] { read(FileFormat.PROPERTIES, name + "=1\nb=1"),
                 read(FileFormat.ENV, name + "=1\nb=1"), read(FileFormat.YAML, "? " + name + "\n: 1\nb: 1") }) {
-            assertThat(file.byName()).containsOnlyKeys("b");
-            assertThat(file.leftOut()).singleElement().matches(it -> it.reason().is(ReasonCode.NAME_TOO_LONG));
+            assertThat(file.byName()).hasSize(2).containsKey("b");
+            String cut = file.byName().firstKey();
+            assertThat(cut).hasSize(256);
+            assertThat(PropertyName.problem(cut.substring(0, 1) + cut.substring(100))).isNotNull();
         }
     }
 

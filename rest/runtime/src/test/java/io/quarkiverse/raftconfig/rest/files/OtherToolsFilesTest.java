@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.CodedReason;
 
 /** The files that people have from other tools: {@code .env} files, manifests, and the output of other stores. */
 class OtherToolsFilesTest {
@@ -68,7 +68,7 @@ class OtherToolsFilesTest {
 
         assertThat(file.byName()).isEqualTo(Map.of("STALL_SEATS", "9", "size", "1", "B_C", "2"));
         assertThat(file.variables()).containsExactly("B_C", "STALL_SEATS");
-        assertThat(file.leftOut()).singleElement().extracting(CodedViolation::message).asString()
+        assertThat(file.otherObjects()).singleElement().extracting(CodedReason::message).asString()
                 .startsWith("has the Deployment orders in document 2.");
     }
 

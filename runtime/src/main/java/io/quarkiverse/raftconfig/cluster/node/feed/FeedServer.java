@@ -66,7 +66,7 @@ final class FeedServer implements ConnectedFollowers {
     /** For the requests of followers that have no answer yet. */
     private final Map<ReturnAddress, FollowerBudget.Claim> inProgress = new HashMap<>();
 
-    /** By link, what it holds of the budget besides these. */
+    /** By link, the claims for its incomplete frame and its unsent answers. */
     private final Map<Long, Buffers> buffers = new HashMap<>();
 
     private long lastLink = ReturnAddress.OWN;

@@ -75,7 +75,7 @@ final class FollowerBudget {
         }
     }
 
-    /** An empty one. */
+    /** Returns a claim of no bytes. */
     Claim claim(FollowerIdentity follower) {
         return new Claim(follower.mayServe() ? null : Objects.requireNonNullElse(follower.tokenKey(), ""));
     }

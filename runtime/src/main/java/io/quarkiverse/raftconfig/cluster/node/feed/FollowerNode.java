@@ -207,7 +207,7 @@ public final class FollowerNode implements Node {
         }
         for (FollowEffects.Answered answer : effects.answers()) {
             if (!requests.answered(answer)) {
-                feedProtocol.answer(loop.nowMillis(), answer.returnAddress(), answer.response());
+                server.answer(answer.returnAddress(), answer.response());
             }
         }
         wake.setTo(effects.wakeAtMillis());
