@@ -84,7 +84,14 @@ final class RequestBodyReader {
         timer = context.vertx().setPeriodic(interval.toMillis(), id -> closeIfStuck());
         request.pause().handler(this::append).endHandler(ended -> finish()).exceptionHandler(lost -> fail(incomplete()));
         // A filter of the application may reject the request, so that no operation releases the memory.
-        context.addEndHandler(responded -> memory.releaseUnlessRunning());
+        context.addEndHandler(responded -> {
+            fail(incomplete());
+            memory.releaseUnlessRunning();
+        });
+        if (request.response().closed()) {
+            // The client has left during its login, before there was a handler for that.
+            fail(incomplete());
+        }
         HttpInternals.setBody(context, Buffer.buffer());
         context.put(KEY, this);
     }

@@ -22,18 +22,22 @@ import java.util.TreeMap;
  * @param beginning of the body
  * @param length of the whole body. Spaces follow its beginning
  */
-record RawRequest(String user, String method, String target, String type, byte[] beginning, long length) {
+record RawRequest(String user, String method, String target, String type, String accept, byte[] beginning, long length) {
 
     private static final int TIMEOUT_MILLIS = 120_000;
     private static final byte[] SPACES = " ".repeat(64 << 10).getBytes(StandardCharsets.US_ASCII);
 
     static RawRequest of(String user, String method, String target, String type, String body) {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        return new RawRequest(user, method, target, type, bytes, bytes.length);
+        return new RawRequest(user, method, target, type, "*/*", bytes, bytes.length);
     }
 
     RawRequest paddedTo(long wholeLength) {
-        return new RawRequest(user, method, target, type, beginning, wholeLength);
+        return new RawRequest(user, method, target, type, accept, beginning, wholeLength);
+    }
+
+    RawRequest accepting(String mediaType) {
+        return new RawRequest(user, method, target, type, mediaType, beginning, length);
     }
 
     /** The body of the reply is left out if it has no length, as that of a watch. */
@@ -55,6 +59,21 @@ record RawRequest(String user, String method, String target, String type, byte[]
 
     /** Sends the request, and reads nothing. */
     Socket open(Replica member) throws IOException {
+        Socket socket = sendHead(member, length);
+        OutputStream out = socket.getOutputStream();
+        if (length > 0) {
+            new Thread(() -> sendBody(out), "body").start();
+        }
+        return socket;
+    }
+
+    void leaveAfterBeginning(Replica member, long announcedLength) throws IOException {
+        try (Socket socket = sendHead(member, announcedLength)) {
+            socket.getOutputStream().write(beginning);
+        }
+    }
+
+    private Socket sendHead(Replica member, long announcedLength) throws IOException {
         Socket socket = new Socket();
         socket.setReceiveBufferSize(64 << 10);
         socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -62,11 +81,7 @@ record RawRequest(String user, String method, String target, String type, byte[]
         String login = Base64.getEncoder().encodeToString((user + ":of-" + user).getBytes(StandardCharsets.UTF_8));
         OutputStream out = socket.getOutputStream();
         out.write((method + " " + ApiDocument.BASE + target + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Basic " + login
-                + (target.startsWith("/import") ? "\r\nIf-Match: *" : "") + "\r\nContent-Type: " + type + "\r\nContent-Length: "
-                + length + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
-        if (length > 0) {
-            new Thread(() -> sendBody(out), "body").start();
-        }
+                + (target.startsWith("/import") ? "\r\nIf-Match: *" : "") + "\r\nContent-Type: " + type + "\r\nAccept: " + accept + "\r\nContent-Length: " + announcedLength + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
         return socket;
     }
 

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
+import static org.awaitility.Awaitility.await;
 import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -84,9 +85,11 @@ class WorstInputsIT {
         sendWrites();
         sendFiles();
         sendManyAtOnce();
-        readSlowly();
+        leaveDuringUploads();
+ readSlowly();
+ readWhatExpands();
 
-        // then all members run, none has logged an error, and the other team has not waited
+ // then all members run, none has logged an error, and the other team has not waited
         clock.shutdownNow();
         Percentiles times = new Percentiles(writesOfOthers.stream().map(CompletableFuture::join).toList());
         System.out.println("responses by status: " + statuses + "\nwrites of another team: " + times);
@@ -219,6 +222,36 @@ class WorstInputsIT {
         for (String path : List.of("/export?format=yaml&", "/properties?limit=1000&", "/revisions?", "/diff?from=0&")) {
             atOnce(100, RawRequest.of(TEAM, "GET", path + "application=orders", JSON, ""), 200, 410);
         }
+    }
+
+    /** Some leave before their login is checked. The next large import shows that none has kept its memory. */
+    private void leaveDuringUploads() throws IOException {
+        for (int i = 0; i < 100; i++) {
+            dryRun("properties", "a=1").leaveAfterBeginning(member(), IMPORT_MAX);
+        }
+        RawRequest large = dryRun("properties", FileKind.PROPERTIES.write(new Shape(130, 1, 0, 60_000, 0)));
+        await().atMost(Duration.ofSeconds(20)).until(() -> large.sendTo(member()).isSuccess());
+    }
+
+    /** Small stored values can become a response of any size. */
+    private void readWhatExpands() {
+        store("gaps", join(2_000, "\n", i -> "a" + i + "[9]".repeat(78) + "=1"));
+        expect(RawRequest.of("admin", "GET", "/export?application=gaps&format=yaml", JSON, ""), 413);
+        store("flags", join(20_000, "\n", i -> "flags.f" + i + "=20%"));
+        expect(RawRequest.of("admin", "GET", "/export?application=flags&format=flagd", JSON, "").accepting("application/yaml"), 200,
+                413);
+        store("weak", join(60, "\n", i -> "list" + i + "=" + ",".repeat(60_000)));
+        store("strong", join(60, "\n", i -> "list" + i + "[1]=x"));
+        expect(RawRequest.of("admin", "GET", "/spring/a/weak,strong/list1,list2,list3,list4,list5", JSON, "")
+                .accepting("application/vnd.spring-cloud.config-server.v2+json"), 413);
+    }
+
+    private void store(String application, String file) {
+        RawRequest request = RawRequest.of("admin", "POST", "/import?unknown=accept&timeout=60s&application=" + application, TEXT, file);
+        inProgress = request;
+        // The memory of clients that have just left may still count.
+        Reply reply = await().atMost(Duration.ofMinutes(2)).until(() -> request.sendTo(member()), it -> it.status() != 429);
+        softly.assertThat(reply.status()).as("%s: %.500s", request, reply.body()).isIn(200, 413);
     }
 
     /** Clients open exports and watches, and read nothing of them. A backup still has room. */

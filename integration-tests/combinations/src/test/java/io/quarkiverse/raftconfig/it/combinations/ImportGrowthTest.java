@@ -88,6 +88,22 @@ class ImportGrowthTest {
                 .query("application", "orders").query("profile", "p0").query("skip", "refused"));
     }
 
+    @Tag("combinations")
+    @Test
+    void namesWithTheSameHashCodeTakeNoLonger() {
+        assertGrowth("rejected names, nanoseconds", THREADS::getCurrentThreadCpuTime,
+                factor -> dryRun("properties", "a=1\n" + lines(800 * factor, i -> spelled(i, "Aa", "BB") + "=${b}")).query(
+                        "skip",
+                        "refused"));
+        assertGrowth("variables, nanoseconds", THREADS::getCurrentThreadCpuTime,
+                factor -> dryRun("env", lines(800 * factor, i -> spelled(i, "AN", "C0") + "=1")));
+    }
+
+    /** The bits of {@code number}. The two texts have the same hash code, so all results have one too. */
+    private static String spelled(int number, String one, String zero) {
+        return IntStream.range(0, 13).mapToObj(bit -> (number >> bit & 1) == 1 ? one : zero).collect(Collectors.joining());
+    }
+
     private static String lines(int count, IntFunction<String> line) {
         return IntStream.range(0, count).mapToObj(line).collect(Collectors.joining("\n"));
     }

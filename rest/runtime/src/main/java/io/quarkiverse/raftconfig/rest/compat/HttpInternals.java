@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest.compat;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 
+import io.netty.channel.ChannelHandlerContext;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
@@ -43,7 +44,11 @@ public final class HttpInternals {
         if (shared || !(request.request().connection() instanceof ConnectionBase connection)) {
             call(RESET, request.response(), CANCEL);
         } else {
-            var unused = connection.channel().pipeline().firstContext().close();
+            ChannelHandlerContext first = connection.channel().pipeline().firstContext();
+            // A closed channel has none.
+            if (first != null) {
+                var unused = first.close();
+            }
         }
     }
 

@@ -3,13 +3,13 @@ package io.quarkiverse.raftconfig.rest.files;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
 import jakarta.ws.rs.core.MediaType;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
-import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 
 /**
  * The formats of exports and imports. YAML and {@code .properties} files are read as Quarkus reads them. Error messages never
@@ -71,18 +71,15 @@ public enum FileFormat {
         }
     }
 
-    /** The heap that {@link #write} needs for {@code property}. */
-    public long memoryBytes(Property property) {
-        long levels = this == YAML ? property.name().chars().filter(it -> it == '.').count() + 1 : 0;
-        return MemoryEstimates.ofShown(property.name(), property.value()) + levels * MemoryEstimates.EXPORTED_LEVEL;
-    }
-
-    /** @param secret whether to leave out the value of a name */
-    public String write(Collection<Property> properties, Predicate<String> secret) {
+    /**
+     * @param secret whether to leave out the value of a name
+     * @param memory as in {@link FileLimits}, for what the format needs besides the names and values
+     */
+    public String write(Collection<Property> properties, Predicate<String> secret, LongConsumer memory) {
         return switch (this) {
             case PROPERTIES -> JavaProperties.write(properties, secret);
             case JSON -> JsonFile.write(properties, secret);
-            case YAML -> YamlFile.write(properties, secret);
+            case YAML -> YamlFile.write(properties, secret, memory);
             case ENV -> throw new AssertionError("no export has this format");
         };
     }

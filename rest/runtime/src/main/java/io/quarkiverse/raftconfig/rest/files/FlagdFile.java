@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
@@ -39,8 +40,8 @@ public final class FlagdFile {
     /** By key, the properties from which this file was made. */
     private final Map<String, Property> origins = new HashMap<>();
 
-    /** By the name and the rule of an evaluator in a flag, its name in this file. */
-    private final Map<List<String>, String> evaluatorNames = new HashMap<>();
+    /** By the rule and the name of an evaluator in a flag, its name in this file. */
+    private final Map<String, String> evaluatorNames = new HashMap<>();
     /** By the name of an evaluator in a flag, the last number that was added to it. */
     private final Map<String, Integer> evaluatorNumbers = new HashMap<>();
 
@@ -185,6 +186,7 @@ public final class FlagdFile {
                 return null;
             }
         }
+        memory.accept(MemoryEstimates.SIMPLE_FLAG);
         ObjectNode flag = Json.object().put("state", "ENABLED");
         flag.putObject("variants").put("on", true).put("off", false);
         flag.put("defaultVariant",
@@ -214,7 +216,7 @@ public final class FlagdFile {
 
     /** Returns the name of the evaluator in this file. */
     private String share(String name, JsonNode rule) {
-        return evaluatorNames.computeIfAbsent(List.of(name, rule.toString()), first -> {
+        return evaluatorNames.computeIfAbsent(rule + " " + name, first -> {
             ObjectNode shared = objectIn(root, EVALUATORS);
             String free = name;
             while (shared.has(free) && !shared.get(free).equals(rule)) {
@@ -225,7 +227,8 @@ public final class FlagdFile {
         });
     }
 
-    public String write(FileFormat format) {
-        return format == FileFormat.YAML ? YamlFile.write(JsonTree.toYaml(root)) : root.toPrettyString() + "\n";
+    /** @param memory as in {@link FileLimits} */
+    public String write(FileFormat format, LongConsumer memory) {
+        return format == FileFormat.YAML ? YamlFile.write(JsonTree.toYaml(root, 0, memory)) : root.toPrettyString() + "\n";
     }
 }

@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
@@ -115,14 +116,16 @@ final class JsonTree {
     }
 
     /** Texts get quotes, so that no version of YAML reads them as something else. */
-    static Node toYaml(JsonNode json) {
+    static Node toYaml(JsonNode json, int depth, LongConsumer memory) {
+        memory.accept(MemoryEstimates.ofExportedNode(depth));
         if (json.isObject()) {
             return new MappingNode(Tag.MAP, json.propertyStream()
                     .map(it -> new NodeTuple(new ScalarNode(Tag.STR, it.getKey(), null, null, ScalarStyle.PLAIN),
-                            toYaml(it.getValue())))
+                            toYaml(it.getValue(), depth + 1, memory)))
                     .toList(), FlowStyle.BLOCK);
         } else if (json.isArray()) {
-            return new SequenceNode(Tag.SEQ, json.valueStream().map(JsonTree::toYaml).toList(), FlowStyle.BLOCK);
+            return new SequenceNode(Tag.SEQ, json.valueStream().map(it -> toYaml(it, depth + 1, memory)).toList(),
+                    FlowStyle.BLOCK);
         } else if (json.isTextual()) {
             return new ScalarNode(Tag.STR, json.asText(), null, null, ScalarStyle.DOUBLE_QUOTED);
         }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
@@ -18,6 +19,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.ParsedName.Kind;
 import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 
 /**
  * Builds the tree of a YAML file from properties. {@link TreeReader} and Quarkus read the same names from it:
@@ -36,7 +38,16 @@ final class TreeWriter {
 
     private final SortedMap<String, TreeWriter> members = new TreeMap<>();
     private final SortedMap<Integer, TreeWriter> elements = new TreeMap<>();
+    private final int depth;
+    private final LongConsumer memory;
     private @Nullable Node value;
+
+    /** @param memory as in {@link FileLimits} */
+    TreeWriter(int depth, LongConsumer memory) {
+        memory.accept(MemoryEstimates.ofExportedNode(depth));
+        this.depth = depth;
+        this.memory = memory;
+    }
 
     /** @param value null for a secret */
     void add(String name, @Nullable String value) {
@@ -49,7 +60,7 @@ final class TreeWriter {
             Segment first = segments.get(next);
             int last = lastOfKey(segments, next);
             if (first.kind() == Kind.INDEX) {
-                at = at.elements.computeIfAbsent(Integer.valueOf(first.text()), it -> new TreeWriter());
+                at = at.element(Integer.valueOf(first.text()));
             } else if (last > next) {
                 // Each dot begins a level, because the reader would put a key with dots in quotes.
                 for (String key : name.substring(first.start(), segments.get(last).end()).split("\\.", -1)) {
@@ -77,11 +88,16 @@ final class TreeWriter {
     }
 
     private TreeWriter member(String key) {
-        return members.computeIfAbsent(key, it -> new TreeWriter());
+        return members.computeIfAbsent(key, it -> new TreeWriter(depth + 1, memory));
+    }
+
+    private TreeWriter element(int index) {
+        return elements.computeIfAbsent(index, it -> new TreeWriter(depth + 1, memory));
     }
 
     Node node() {
         if (isList()) {
+            memory.accept((elements.lastKey() + 1L - elements.size()) * MemoryEstimates.ofExportedNode(depth));
             List<Node> nodes = new ArrayList<>();
             for (int i = 0; i <= elements.lastKey(); i++) {
                 TreeWriter element = elements.get(i);

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -104,8 +105,8 @@ final class YamlFile {
     }
 
     /** Writes nested mappings, because Quarkus would put quotes around a key with dots. */
-    static String write(Collection<Property> properties, Predicate<String> secret) {
-        TreeWriter file = new TreeWriter();
+    static String write(Collection<Property> properties, Predicate<String> secret, LongConsumer memory) {
+        TreeWriter file = new TreeWriter(0, memory);
         properties.forEach(it -> file.add(it.name(), secret.test(it.name()) ? null : DollarEscapes.escape(it.value())));
         return write(file.node());
     }

@@ -19,8 +19,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 public final class MemoryEstimates {
     /** A key, a value, a list or a mapping in the tree of a file. */
     public static final int NODE = 200;
-    /** A level of a name in the tree of an exported YAML file. */
-    public static final int EXPORTED_LEVEL = 400;
+    /** The JSON of a flag that is stored as a switch or a percentage. */
+    public static final int SIMPLE_FLAG = 2_000;
     private static final int BODY_COPIES = 5;
     private static final int TEXT_COPIES = 3;
     private static final int ESCAPE_BYTES_MAX = 6;
@@ -79,6 +79,11 @@ public final class MemoryEstimates {
     /** The file and its buffer. */
     public static long ofBackup(Backup backup) {
         return 2 * backup.sizeBytes();
+    }
+
+    /** A node in the tree of an exported YAML file, with its key and the indentation of its line. */
+    public static long ofExportedNode(int depth) {
+        return 2 * NODE + 2L * TEXT_COPIES * depth;
     }
 
     private static long ofName(String name) {

@@ -3,7 +3,6 @@ package io.quarkiverse.raftconfig.rest.imports;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +43,9 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
  */
 record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
 
+    private record Refusal(Change change, CodedReason reason) {
+    }
+
     /**
      * @param now the properties of the store
      * @param obstacle why a valid change can't be made, such as a missing trial; null if it can
@@ -57,11 +59,11 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
         SortedMap<String, @Nullable String> values = secrets.withoutPlaceholders(file.values());
         ImportOptions options = file.options();
         Rights rights = file.request().caller().rights();
-        Map<Change, CodedReason> refused = new LinkedHashMap<>();
+        List<Refusal> refused = new ArrayList<>();
         // They are not compared with the store: the caller may have no right to read them.
         values.keySet().stream().filter(it -> !options.covers(it) && values.get(it) != null)
-                .forEach(it -> refused.put(removal(it),
-                        ReasonCode.OUTSIDE_PREFIX.of(RequestChecks.printable(options.prefix()))));
+                .forEach(it -> refused.add(new Refusal(removal(it),
+                        ReasonCode.OUTSIDE_PREFIX.of(RequestChecks.printable(options.prefix())))));
         values.keySet().removeIf(it -> !options.covers(it));
 
         ImportedLists lists = new ImportedLists(values, now, secrets);
@@ -89,9 +91,9 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
                 add(change, problem == null ? obstacle.apply(change) : problem, changes, refused);
             }
         }
-        parts.forEach(it -> refused.put(removal(it), ReasonCode.LIST_IN_ONE_VALUE.of()));
+        parts.forEach(it -> refused.add(new Refusal(removal(it), ReasonCode.LIST_IN_ONE_VALUE.of())));
         lists.unclearSecrets(Stream.concat(changes.stream(), removals.stream()).map(Change::name).toList())
-                .forEach(it -> refused.put(removal(it), ReasonCode.SECRET_IN_CHANGED_LIST.of()));
+                .forEach(it -> refused.add(new Refusal(removal(it), ReasonCode.SECRET_IN_CHANGED_LIST.of())));
         ImportDiff diff = withWholeLists(changes, removals, refused, options, validator);
         reasons.addAll(diff.skipped);
         return new ImportDiff(diff.changes, reasons);
@@ -120,16 +122,16 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
         return reasons;
     }
 
-    private static ImportDiff withWholeLists(List<Change> changes, List<Change> removals, Map<Change, CodedReason> refused,
+    private static ImportDiff withWholeLists(List<Change> changes, List<Change> removals, List<Refusal> refused,
             ImportOptions options, WriteValidator validator) {
         List<CodedViolation> reasons = new ArrayList<>();
-        refused.forEach((change, problem) -> reasons.add(new CodedViolation(RequestChecks.printable(change.name()), problem)));
+        refused.forEach(it -> reasons.add(it.reason.at(RequestChecks.printable(it.change.name()))));
         if (!refused.isEmpty() && !options.skipsRefused()) {
-            throw notImported(refused.keySet(), reasons, validator);
+            throw notImported(refused.stream().map(Refusal::change).toList(), reasons, validator);
         }
         // A list is imported completely or not at all. Otherwise it would be a mix of the old and the new one.
         Set<String> kept = new HashSet<>();
-        refused.keySet().forEach(it -> kept.addAll(ParsedName.of(it.name()).listsAround()));
+        refused.forEach(it -> kept.addAll(ParsedName.of(it.change.name()).listsAround()));
         changes.stream().filter(it -> isOf(kept, it.name()))
                 .forEach(it -> reasons
                         .add(new CodedViolation(RequestChecks.printable(it.name()), ReasonCode.LIST_NOT_IMPORTABLE.of())));
@@ -264,16 +266,15 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
         return new Change(name, null, Expectation.none());
     }
 
-    private static void add(Change change, @Nullable CodedReason problem, List<Change> possible,
-            Map<Change, CodedReason> refused) {
+    private static void add(Change change, @Nullable CodedReason problem, List<Change> possible, List<Refusal> refused) {
         if (problem == null) {
             possible.add(change);
         } else {
-            refused.put(change, problem);
+            refused.add(new Refusal(change, problem));
         }
     }
 
-    private static Problem notImported(Set<Change> refused, List<CodedViolation> reasons, WriteValidator validator) {
+    private static Problem notImported(List<Change> refused, List<CodedViolation> reasons, WriteValidator validator) {
         boolean names = refused.stream().anyMatch(it -> PropertyName.problem(it.name()) != null);
         if (!names) {
             validator.checkSizesOfImport(refused.stream());

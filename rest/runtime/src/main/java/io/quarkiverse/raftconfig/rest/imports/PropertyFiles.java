@@ -135,12 +135,13 @@ public final class PropertyFiles {
             ClientVisibleState state = selection.narrow(whole);
             ConfigTable table = state.permanentAt(PropertyReads.at(revision, state).revision());
             call.memory().add(
-                    table.after(selection.prefix(), null).filter(it -> selection.has(it.name())).mapToLong(format::memoryBytes)
+                    table.after(selection.prefix(), null).filter(it -> selection.has(it.name()))
+                            .mapToLong(it -> MemoryEstimates.ofShown(it.name(), it.value()))
                             .sum());
             List<Property> properties = exported(table, application, selection.prefix(), selection::has);
             Predicate<String> isSecret = secretsIn(table, application);
-            String text = isOfFlags ? FlagdFile.of(properties, isSecret, call.memory()::add).write(format)
-                    : format.write(properties, isSecret);
+            String text = isOfFlags ? FlagdFile.of(properties, isSecret, call.memory()::add).write(format, call.memory()::add)
+                    : format.write(properties, isSecret, call.memory()::add);
             return Response.ok(text.getBytes(StandardCharsets.UTF_8), format.type().withCharset("UTF-8")).header("ETag",
                     ETags.of(table.revision(), representation));
         });

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest.imports;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,6 +27,7 @@ import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
+import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.common.utils.StringUtil;
@@ -40,6 +43,9 @@ import io.smallrye.mutiny.Uni;
  */
 public record VariableNames(Function<Predicate<ApplicationBuild>, Uni<List<SchemaDescription>>> schemas, ApplicationBuild own,
         ConfigClient client) {
+
+    private static final int SIMILAR_MAX = 100;
+    private static final Pattern OTHER_CHARACTERS = Pattern.compile("[^A-Za-z0-9]+");
 
     /** In the result, {@link FileContent#variables} has those that set no known property. They keep their names. */
     Uni<FileContent> resolve(FileContent file, ImportOptions options, Rights rights) {
@@ -84,10 +90,29 @@ public record VariableNames(Function<Predicate<ApplicationBuild>, Uni<List<Schem
 
     /** For each of {@code names} that {@code environment} sets, its value there. */
     private static Map<String, String> setBy(Map<String, String> environment, Stream<String> names) {
-        EnvConfigSource source = new EnvConfigSource(environment, EnvConfigSource.ORDINAL);
+        // One source for all would take quadratic time, because names with the same letters have the same hash code there.
+        Map<String, Map<String, String>> similar = new HashMap<>();
+        environment.forEach((variable, value) -> {
+            Map<String, String> group = similar.computeIfAbsent(letters(variable), it -> new HashMap<>());
+            group.put(variable, value);
+            if (group.size() > SIMILAR_MAX) {
+                throw Problem.invalid(variable, "is one of more than " + SIMILAR_MAX
+                        + " variables whose names differ only in case and underscores. Rename them");
+            }
+        });
+        Map<String, EnvConfigSource> sources = new HashMap<>();
         Map<String, String> found = new HashMap<>();
-        names.forEach(name -> found.compute(name, (same, earlier) -> source.getValue(name)));
+        names.forEach(name -> {
+            EnvConfigSource source = sources.computeIfAbsent(letters(name),
+                    it -> similar.containsKey(it) ? new EnvConfigSource(similar.get(it), EnvConfigSource.ORDINAL) : null);
+            found.compute(name, (same, earlier) -> source == null ? null : source.getValue(name));
+        });
         return found;
+    }
+
+    /** A variable has the letters and digits of the property that it sets, in any case. */
+    private static String letters(String name) {
+        return OTHER_CHARACTERS.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
     }
 
     /** Whether the name is a log level, or belongs to a declared list or map. */

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest.spring;
 
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
@@ -42,8 +43,8 @@ enum ClientDialect {
         }
 
         @Override
-        List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources, boolean keepsKeys) {
-            return SpringListMerger.of(sources, keepsKeys);
+        List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources, boolean keepsKeys, LongConsumer memory) {
+            return SpringListMerger.of(sources, keepsKeys, memory);
         }
     },
 
@@ -62,7 +63,7 @@ enum ClientDialect {
 
         /** Quarkus accepts gaps, and merges elements by their indexes, also with those of the application's own files. */
         @Override
-        List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources, boolean keepsKeys) {
+        List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources, boolean keepsKeys, LongConsumer memory) {
             return sources;
         }
     };
@@ -77,5 +78,6 @@ enum ClientDialect {
     abstract String value(String stored);
 
     /** The same sources, the weakest first, with lists that the client can read. */
-    abstract List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources, boolean keepsKeys);
+    abstract List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources, boolean keepsKeys,
+            LongConsumer memory);
 }

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.rest.spring;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -70,8 +71,9 @@ record PropertySources(String application, List<String> profiles, List<String> l
     /**
      * @param table only what the client may see
      * @param keepsKeys as in {@link SpringListMerger#of}
+     * @param memory likewise
      */
-    ObjectNode view(ConfigTable table, ClientDialect dialect, boolean keepsKeys) {
+    ObjectNode view(ConfigTable table, ClientDialect dialect, boolean keepsKeys, LongConsumer memory) {
         ObjectNode view = Json.object().put("name", application);
         profiles.forEach(view.putArray("profiles")::add);
         String label = String.join(",", labels);
@@ -79,7 +81,7 @@ record PropertySources(String application, List<String> profiles, List<String> l
         ArrayNode list = view.putArray("propertySources");
         List<String> layers = layers();
         List<SortedMap<String, String>> sources = dialect.lists(layers.stream().map(it -> values(stored(it), table)).toList(),
-                keepsKeys);
+                keepsKeys, memory);
         for (int i = layers.size() - 1; i >= 0; i--) {
             ObjectNode source = list.addObject().put("name", i == 0 ? NAME : NAME + "-" + layers.get(i)).putObject("source");
             sources.get(i).forEach((name, value) -> source.put(dialect.name(name), dialect.value(value)));

@@ -12,10 +12,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 
 /**
  * Completes the lists of each property source for Spring. Spring takes a list from the strongest source that has a part of it,
@@ -38,8 +40,9 @@ final class SpringListMerger {
      * @param sources the weakest first, with names without a profile
      * @param keepsKeys whether numbers without a 0 among them stay as they are: they may be the keys of a map, such as
      *        {@code pages[404]}, which the released address has always sent so
+     * @param memory gets the bytes of heap for each element that is added, and throws if there is no room for them
      */
-    static List<SortedMap<String, String>> of(List<SortedMap<String, String>> sources, boolean keepsKeys) {
+    static List<SortedMap<String, String>> of(List<SortedMap<String, String>> sources, boolean keepsKeys, LongConsumer memory) {
         Map<String, String> weaker = new HashMap<>();
         List<SortedMap<String, String>> whole = new ArrayList<>();
         SortedMap<String, String> elements = new TreeMap<>();
@@ -63,7 +66,10 @@ final class SpringListMerger {
             // A weaker source may have the list as one value with commas.
             withElements.stream().filter(it -> weaker.containsKey(it) && !replaced.contains(it)).forEach(list -> {
                 String[] parts = Objects.requireNonNull(weaker.remove(list)).split(",", -1);
-                IntStream.range(0, parts.length).forEach(i -> elements.put(list + "[" + i + "]", parts[i].strip()));
+                IntStream.range(0, parts.length).forEach(i -> {
+                    memory.accept(MemoryEstimates.ofShown(list, parts[i]));
+                    elements.put(list + "[" + i + "]", parts[i].strip());
+                });
             });
             weaker.keySet().removeAll(withElements);
             weaker.putAll(source);
@@ -72,6 +78,7 @@ final class SpringListMerger {
             SortedMap<String, String> completed = new TreeMap<>(source);
             elements.forEach((name, value) -> {
                 if (withElements.contains(ParsedName.of(name).listsAround().get(0))) {
+                    memory.accept(MemoryEstimates.ofShown(name, value));
                     completed.putIfAbsent(name, value);
                 }
             });

@@ -97,7 +97,7 @@ public final class SpringReads {
             call.memory().add(sources.prefixes().stream().flatMap(prefix -> state.table().after(prefix, null))
                     .filter(it -> isVisible.test(it.name())).mapToLong(MemoryEstimates::ofShown).sum());
             ConfigTable shown = shown(state.table(), sources.prefixes(), isVisible);
-            return Response.ok(Json.bytes(sources.view(shown, dialect, address == Address.LENIENT)), type);
+            return Response.ok(Json.bytes(sources.view(shown, dialect, address == Address.LENIENT, call.memory()::add)), type);
         });
     }
 

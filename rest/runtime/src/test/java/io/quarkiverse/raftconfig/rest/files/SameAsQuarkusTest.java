@@ -100,7 +100,8 @@ class SameAsQuarkusTest {
 
             // when they are exported, then an import and Quarkus read the same
             for (FileFormat format : List.of(FileFormat.PROPERTIES, FileFormat.JSON, FileFormat.YAML)) {
-                String text = format.write(properties, name -> false);
+                String text = format.write(properties, name -> false, bytes -> {
+                });
                 assertThat(imported(format, text)).as("seed %d of\n%s", seed, text).isEqualTo(values);
                 if (format == FileFormat.YAML) {
                     ConfigSource quarkus = new YamlConfigSource("application.yaml", text);
