@@ -81,7 +81,8 @@ record RawRequest(String user, String method, String target, String type, String
         String login = Base64.getEncoder().encodeToString((user + ":of-" + user).getBytes(StandardCharsets.UTF_8));
         OutputStream out = socket.getOutputStream();
         out.write((method + " " + ApiDocument.BASE + target + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Basic " + login
-                + (target.startsWith("/import") ? "\r\nIf-Match: *" : "") + "\r\nContent-Type: " + type + "\r\nAccept: " + accept + "\r\nContent-Length: " + announcedLength + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+                + (target.startsWith("/import") ? "\r\nIf-Match: *" : "") + "\r\nContent-Type: " + type + "\r\nAccept: "
+                + accept + "\r\nContent-Length: " + announcedLength + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
         return socket;
     }
 

@@ -1,8 +1,7 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
-import static org.awaitility.Awaitility.await;
-import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -26,6 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.assertj.core.api.SoftAssertions;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,7 +65,7 @@ class WorstInputsIT {
     private final ConcurrentLinkedQueue<CompletableFuture<Duration>> writesOfOthers = new ConcurrentLinkedQueue<>();
     private final Map<String, Duration> timesOfQuickRequests = new TreeMap<>();
     private volatile @Nullable RawRequest inProgress;
- private final SoftAssertions softly = new SoftAssertions();
+    private final SoftAssertions softly = new SoftAssertions();
     private final Map<Integer, Integer> statuses = new TreeMap<>();
 
     @AfterEach
@@ -86,10 +86,10 @@ class WorstInputsIT {
         sendFiles();
         sendManyAtOnce();
         leaveDuringUploads();
- readSlowly();
- readWhatExpands();
+        readSlowly();
+        readWhatExpands();
 
- // then all members run, none has logged an error, and the other team has not waited
+        // then all members run, none has logged an error, and the other team has not waited
         clock.shutdownNow();
         Percentiles times = new Percentiles(writesOfOthers.stream().map(CompletableFuture::join).toList());
         System.out.println("responses by status: " + statuses + "\nwrites of another team: " + times);
@@ -123,8 +123,8 @@ class WorstInputsIT {
     /** At the member that gets the bad inputs. */
     private Duration writeForAnotherTeam() {
         RawRequest beside = inProgress;
- long began = System.nanoTime();
- Reply reply = RawRequest
+        long began = System.nanoTime();
+        Reply reply = RawRequest
                 .of("billing", "PUT", "/properties/limit?application=billing&unknown=accept&timeout=60s", TEXT, "1")
                 .sendTo(member());
         assertThat(reply.isSuccess()).as(reply.body()).isTrue();
@@ -217,8 +217,8 @@ class WorstInputsIT {
         atOnce(30, dryRun("properties", FileKind.PROPERTIES.write(new Shape(10_000, 1, 0, 1, 0))), 200);
         atOnce(4, patch(400_000, ""), 413);
         atOnce(14, RawRequest.of(TEAM, "POST", "/import" + OWN, TEXT, values), 200);
- // A small file, but its response has all the old values.
- atOnce(100, dryRun("properties", FileKind.PROPERTIES.write(new Shape(130, 1, 0, 1, 0))), 200);
+        // A small file, but its response has all the old values.
+        atOnce(100, dryRun("properties", FileKind.PROPERTIES.write(new Shape(130, 1, 0, 1, 0))), 200);
         for (String path : List.of("/export?format=yaml&", "/properties?limit=1000&", "/revisions?", "/diff?from=0&")) {
             atOnce(100, RawRequest.of(TEAM, "GET", path + "application=orders", JSON, ""), 200, 410);
         }
@@ -238,7 +238,8 @@ class WorstInputsIT {
         store("gaps", join(2_000, "\n", i -> "a" + i + "[9]".repeat(78) + "=1"));
         expect(RawRequest.of("admin", "GET", "/export?application=gaps&format=yaml", JSON, ""), 413);
         store("flags", join(20_000, "\n", i -> "flags.f" + i + "=20%"));
-        expect(RawRequest.of("admin", "GET", "/export?application=flags&format=flagd", JSON, "").accepting("application/yaml"), 200,
+        expect(RawRequest.of("admin", "GET", "/export?application=flags&format=flagd", JSON, "").accepting("application/yaml"),
+                200,
                 413);
         store("weak", join(60, "\n", i -> "list" + i + "=" + ",".repeat(60_000)));
         store("strong", join(60, "\n", i -> "list" + i + "[1]=x"));
@@ -247,7 +248,8 @@ class WorstInputsIT {
     }
 
     private void store(String application, String file) {
-        RawRequest request = RawRequest.of("admin", "POST", "/import?unknown=accept&timeout=60s&application=" + application, TEXT, file);
+        RawRequest request = RawRequest.of("admin", "POST", "/import?unknown=accept&timeout=60s&application=" + application,
+                TEXT, file);
         inProgress = request;
         // The memory of clients that have just left may still count.
         Reply reply = await().atMost(Duration.ofMinutes(2)).until(() -> request.sendTo(member()), it -> it.status() != 429);
@@ -279,7 +281,7 @@ class WorstInputsIT {
     /** At least one of the requests is not rejected with 429. */
     private void atOnce(int count, RawRequest request, Integer... otherwise) {
         inProgress = request;
- List<Reply> replies = Stream.generate(() -> CompletableFuture.supplyAsync(() -> request.sendTo(member()), threads))
+        List<Reply> replies = Stream.generate(() -> CompletableFuture.supplyAsync(() -> request.sendTo(member()), threads))
                 .limit(count).toList().stream().map(CompletableFuture::join).toList();
         replies.forEach(it -> statuses.merge(it.status(), 1, Integer::sum));
         softly.assertThat(replies.stream().map(Reply::status).filter(it -> it != 429)).as("%d times %s", count, request)
@@ -294,7 +296,7 @@ class WorstInputsIT {
 
     private void expect(RawRequest request, Integer... expected) {
         inProgress = request;
- Reply reply = request.sendTo(member());
+        Reply reply = request.sendTo(member());
         statuses.merge(reply.status(), 1, Integer::sum);
         softly.assertThat(reply.status()).as("%s: %.500s", request, reply.body()).isIn(List.of(expected));
         if (!reply.isSuccess()) {

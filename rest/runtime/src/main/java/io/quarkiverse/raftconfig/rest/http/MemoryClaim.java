@@ -1,6 +1,8 @@
 package io.quarkiverse.raftconfig.rest.http;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -68,8 +70,20 @@ public final class MemoryClaim {
         countedBytes += more;
     }
 
+    /** Adds the parts one by one, so that a request that has no room does not look at all of its properties. */
+    public void add(LongStream parts) {
+        parts.forEach(this::add);
+    }
+
     /** As {@link #add}, for the stored properties that a write changes. If it makes several attempts, the largest counts. */
-    public synchronized void addForStored(long bytes) {
+    public void addForStored(LongStream parts) {
+        AtomicLong ofAttempt = new AtomicLong();
+        parts.forEach(bytes -> growForStored(ofAttempt.addAndGet(bytes)));
+        // A write of new properties ends here too if its client has left.
+        add(0);
+    }
+
+    private synchronized void growForStored(long bytes) {
         long more = Math.max(0, bytes - bytesForStored);
         bytesForStored += more;
         add(more);

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest.http;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -43,19 +44,18 @@ public final class MemoryEstimates {
     }
 
     /** As {@link #ofWritten(String, String)}, for stored properties that a write changes or removes. */
-    public static long ofWritten(Stream<Property> properties) {
-        return properties.mapToLong(it -> ofWritten(it.name(), it.value())).sum();
+    public static LongStream ofWritten(Stream<Property> properties) {
+        return properties.mapToLong(it -> ofWritten(it.name(), it.value()));
     }
 
-    public static long ofWritten(Collection<PropertyChange> changes) {
-        return ofShown(changes) + (long) WRITTEN_PROPERTY * changes.size();
+    public static LongStream ofWritten(Collection<PropertyChange> changes) {
+        return ofShown(changes).map(bytes -> bytes + WRITTEN_PROPERTY);
     }
 
     /** The stored properties that {@code changes} overwrite or remove. The response has their old values. */
-    public static long ofReplaced(List<Change> changes, ConfigTable stored) {
+    public static LongStream ofReplaced(List<Change> changes, ConfigTable stored) {
         return changes.stream().mapToLong(change -> stored.get(change.name())
-                .map(old -> change.value() == null ? ofWritten(old.name(), old.value()) : ofText(old.value())).orElse(0L))
-                .sum();
+                .map(old -> change.value() == null ? ofWritten(old.name(), old.value()) : ofText(old.value())).orElse(0L));
     }
 
     /** A property in a response. */
@@ -67,8 +67,8 @@ public final class MemoryEstimates {
         return property == null ? 0 : ofShown(property.name(), property.value()) + ofText(property.comment());
     }
 
-    public static long ofShown(Collection<PropertyChange> changes) {
-        return changes.stream().mapToLong(it -> ofShown(it.before()) + ofShown(it.after())).sum();
+    public static LongStream ofShown(Collection<PropertyChange> changes) {
+        return changes.stream().mapToLong(it -> ofShown(it.before()) + ofShown(it.after()));
     }
 
     /** @param length of the values, of which a page has at most {@link PropertyViews#PAGE_BYTES} */

@@ -136,8 +136,7 @@ public final class PropertyFiles {
             ConfigTable table = state.permanentAt(PropertyReads.at(revision, state).revision());
             call.memory().add(
                     table.after(selection.prefix(), null).filter(it -> selection.has(it.name()))
-                            .mapToLong(it -> MemoryEstimates.ofShown(it.name(), it.value()))
-                            .sum());
+                            .mapToLong(it -> MemoryEstimates.ofShown(it.name(), it.value())));
             List<Property> properties = exported(table, application, selection.prefix(), selection::has);
             Predicate<String> isSecret = secretsIn(table, application);
             String text = isOfFlags ? FlagdFile.of(properties, isSecret, call.memory()::add).write(format, call.memory()::add)

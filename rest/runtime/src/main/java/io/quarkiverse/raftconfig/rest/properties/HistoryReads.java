@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
@@ -229,9 +230,9 @@ public final class HistoryReads {
                     isBelow ? proposal : null);
         }
 
-        long memoryBytes() {
-            return MemoryEstimates.ofShown(revision.changes())
-                    + plans.stream().mapToLong(it -> MemoryEstimates.ofShown(it.plan().name(), it.plan().value())).sum();
+        LongStream memoryBytes() {
+            return LongStream.concat(MemoryEstimates.ofShown(revision.changes()),
+                    plans.stream().mapToLong(it -> MemoryEstimates.ofShown(it.plan().name(), it.plan().value())));
         }
 
         boolean isIn(PropertySelection selection) {

@@ -46,7 +46,7 @@ public final class PlanOperations {
         PropertySelection selection = caller.select(call.storedPrefix());
         return client.read(call.readOptions()).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).map(state -> {
             List<PlannedChange> plans = state.plans().stream().filter(it -> selection.has(it.name())).toList();
-            call.memory().add(plans.stream().mapToLong(it -> MemoryEstimates.ofShown(it.name(), it.value())).sum());
+            call.memory().add(plans.stream().mapToLong(it -> MemoryEstimates.ofShown(it.name(), it.value())));
             ObjectNode view = Json.object().put("revision", state.revision());
             ArrayNode list = view.putArray("plans");
             plans.forEach(it -> list.add(PropertyViews.planned(it, names)));

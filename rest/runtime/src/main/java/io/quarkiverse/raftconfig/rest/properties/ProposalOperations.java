@@ -76,18 +76,16 @@ public final class ProposalOperations {
         Rights rights = Caller.of(call).rights();
         String prefix = call.storedPrefix();
         Predicate<Proposal> isShown = it -> isReadable(it, rights) && it.isBelow(prefix);
-        return client.read(call.readOptions()).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(state -> {
+        return client.read(call.readOptions()).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).map(state -> {
             List<Proposal> open = state.proposals().stream().filter(isShown).toList();
-            long bytes = open.stream().mapToLong(it -> MemoryEstimates.ofShown(state.differenceOf(it).changes())).sum();
-            return call.memory().compute(bytes, () -> {
-                ObjectNode view = Json.object().put("revision", state.revision());
-                ArrayNode list = view.putArray("proposals");
-                open.forEach(it -> list.add(withFailedTrial(PropertyViews.proposal(it, state, names), it.revision())));
-                ArrayNode ended = view.putArray("ended");
-                state.narrowedTo(prefix).endedProposals().filter(it -> isShown.test(it.proposal()))
-                        .map(ProposalOperations::ended).flatMap(Optional::stream).limit(ENDED_MAX).forEach(ended::add);
-                return Responses.ok(view);
-            });
+            open.forEach(it -> call.memory().add(MemoryEstimates.ofShown(state.differenceOf(it).changes())));
+            ObjectNode view = Json.object().put("revision", state.revision());
+            ArrayNode list = view.putArray("proposals");
+            open.forEach(it -> list.add(withFailedTrial(PropertyViews.proposal(it, state, names), it.revision())));
+            ArrayNode ended = view.putArray("ended");
+            state.narrowedTo(prefix).endedProposals().filter(it -> isShown.test(it.proposal()))
+                    .map(ProposalOperations::ended).flatMap(Optional::stream).limit(ENDED_MAX).forEach(ended::add);
+            return Responses.ok(view);
         });
     }
 

@@ -95,7 +95,7 @@ public final class SpringReads {
                         + "\". A label is the beginning of names, such as orders., and not a branch");
             }
             call.memory().add(sources.prefixes().stream().flatMap(prefix -> state.table().after(prefix, null))
-                    .filter(it -> isVisible.test(it.name())).mapToLong(MemoryEstimates::ofShown).sum());
+                    .filter(it -> isVisible.test(it.name())).mapToLong(MemoryEstimates::ofShown));
             ConfigTable shown = shown(state.table(), sources.prefixes(), isVisible);
             return Response.ok(Json.bytes(sources.view(shown, dialect, address == Address.LENIENT, call.memory()::add)), type);
         });

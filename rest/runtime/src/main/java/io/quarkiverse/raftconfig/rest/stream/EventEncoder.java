@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -24,15 +25,13 @@ import io.vertx.core.buffer.Buffer;
  */
 final class EventEncoder {
     private static final long CACHE_BYTES_MAX = 4 << 20;
+    private static final long ENTRY_BYTES = 300;
     /** Each connection keeps a copy of what its client has not read yet, so a larger change is encoded in parts. */
     private static final long SHARED_BYTES_MAX = 128 << 10;
 
     private final NameRules rules;
-    private final Map<Cached, Buffer> changes = new LinkedHashMap<>();
+    private final Map<String, Buffer> cache = new LinkedHashMap<>();
     private long bytes;
-
-    private record Cached(long revision, String prefix) {
-    }
 
     EventEncoder(NameRules rules) {
         this.rules = rules;
@@ -51,9 +50,11 @@ final class EventEncoder {
             return new Parts<>(
                     head(Long.toString(revision.revision()), "change")
                             .appendString(fields.substring(0, fields.length() - 1) + ",\"changes\":["),
-                    selected.iterator(), it -> PropertyViews.change(it, rules));
+                    selected.iterator(),
+                    it -> element("change", revision.revision(), it.name(), () -> PropertyViews.change(it, rules)));
         }
-        return List.of(shared(revision, selection)).iterator();
+        return List.of(cached("event " + revision.revision() + " " + selection.prefix(),
+                () -> event(Long.toString(revision.revision()), "change", PropertyViews.revision(revision, rules)))).iterator();
     }
 
     private boolean isLarge(List<PropertyChange> changes) {
@@ -64,31 +65,27 @@ final class EventEncoder {
         return bytes > SHARED_BYTES_MAX;
     }
 
-    private Buffer shared(Revision revision, PropertySelection selection) {
-        Cached key = new Cached(revision.revision(), selection.prefix());
-        synchronized (changes) {
-            Buffer cached = changes.get(key);
+    private Buffer element(String kind, long revision, String name, Supplier<ObjectNode> view) {
+        return cached(kind + " " + revision + " " + name, () -> Buffer.buffer(Json.bytes(view.get())));
+    }
+
+    private Buffer cached(String key, Supplier<Buffer> encode) {
+        synchronized (cache) {
+            Buffer cached = cache.get(key);
             if (cached != null) {
                 return cached;
             }
         }
-        Buffer event = event(Long.toString(revision.revision()), "change", PropertyViews.revision(revision, rules));
-        cache(key, event);
-        return event;
-    }
-
-    private void cache(Cached key, Buffer event) {
-        synchronized (changes) {
-            if (changes.putIfAbsent(key, event) == null) {
-                bytes += event.length();
+        Buffer encoded = encode.get();
+        synchronized (cache) {
+            if (cache.putIfAbsent(key, encoded) == null) {
+                bytes += ENTRY_BYTES + encoded.length();
             }
-            Iterator<Buffer> oldest = changes.values().iterator();
-            // The newest stays, whatever its size, because other watches are about to need it.
-            while (bytes > CACHE_BYTES_MAX && changes.size() > 1) {
-                bytes -= oldest.next().length();
-                oldest.remove();
+            for (Iterator<Buffer> oldest = cache.values().iterator(); bytes > CACHE_BYTES_MAX; oldest.remove()) {
+                bytes -= ENTRY_BYTES + oldest.next().length();
             }
         }
+        return encoded;
     }
 
     static Buffer bookmark(long revision) {
@@ -116,7 +113,7 @@ final class EventEncoder {
                 head(revision, "snapshot").appendString("{\"revision\":" + revision + ",\"clusterId\":"
                         + (clusterId.isEmpty() ? "null" : "\"" + clusterId + "\"") + ",\"properties\":["),
                 state.properties().values().stream().filter(it -> selection.has(it.name())).iterator(),
-                it -> PropertyViews.property(it, rules));
+                it -> element("property", it.revision(), it.name(), () -> PropertyViews.property(it, rules)));
     }
 
     /** Encodes an event that ends with a list. It may be larger than the write queue of a connection should be. */
@@ -124,16 +121,16 @@ final class EventEncoder {
         private static final int PART_BYTES = 32 << 10;
 
         private final Iterator<T> left;
-        private final Function<T, ObjectNode> view;
+        private final Function<T, Buffer> encode;
         private Buffer part;
         private String separator = "";
         private boolean ended;
 
         /** @param beginning the event up to the first element of its list */
-        Parts(Buffer beginning, Iterator<T> elements, Function<T, ObjectNode> view) {
+        Parts(Buffer beginning, Iterator<T> elements, Function<T, Buffer> encode) {
             this.part = beginning;
             this.left = elements;
-            this.view = view;
+            this.encode = encode;
         }
 
         @Override
@@ -145,7 +142,7 @@ final class EventEncoder {
         public Buffer next() {
             Buffer now = part;
             while (left.hasNext() && now.length() < PART_BYTES) {
-                now.appendString(separator).appendBytes(Json.bytes(view.apply(left.next())));
+                now.appendString(separator).appendBuffer(encode.apply(left.next()));
                 separator = ",";
             }
             ended = !left.hasNext();

@@ -29,7 +29,7 @@ final class EventStream {
     /** Available events are written together, up to about this size. */
     private static final int BATCH_BYTES = 32 << 10;
     /** Afterwards, other tasks on this event loop can run. */
-    private static final int BATCHES_AT_ONCE = 8;
+    private static final int BYTES_AT_ONCE = 2 * BATCH_BYTES;
 
     private final RoutingContext request;
     private final HttpServerResponse response;
@@ -113,8 +113,9 @@ final class EventStream {
     }
 
     private void write() {
-        for (int batch = 0; hasRoom(); batch++) {
-            if (batch == BATCHES_AT_ONCE) {
+        int written = 0;
+        while (hasRoom()) {
+            if (written >= BYTES_AT_ONCE) {
                 wake();
                 return;
             }
@@ -125,6 +126,7 @@ final class EventStream {
                 }
                 return;
             }
+            written += next.length();
             response.write(next);
         }
     }
