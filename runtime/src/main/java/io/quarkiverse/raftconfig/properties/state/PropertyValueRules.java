@@ -28,6 +28,6 @@ public final class PropertyValueRules {
 
     /** Whether {@code text} can be put into UTF-8 and comes out the same. */
     public static boolean isUnicode(String text) {
-        return StandardCharsets.UTF_8.newEncoder().canEncode(text);
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8).equals(text);
     }
 }

@@ -61,9 +61,9 @@ public final class TransactionCodec {
         if (string == null) {
             return 0;
         }
-        // Most texts are ASCII, and need no copy to be measured.
+        // Most texts are short and ASCII, and need no copy to be measured. The JDK copies a long one faster than this loop runs.
         for (int i = 0; i < string.length(); i++) {
-            if (string.charAt(i) > 0x7F) {
+            if (string.charAt(i) > 0x7F || i == 1_000) {
                 return string.getBytes(StandardCharsets.UTF_8).length;
             }
         }

@@ -34,6 +34,19 @@ public final class SharedPermits {
         return true;
     }
 
+    /**
+     * As {@link #tryAcquire}, for a caller that can't go on without the permits. If it does not get them, it loses those that
+     * it
+     * has in the same step. Otherwise several such callers could all fail for the permits of each other.
+     */
+    public synchronized boolean tryGrow(Account account, long acquired, long more) {
+        boolean grows = tryAcquire(account, more);
+        if (!grows) {
+            release(account, acquired);
+        }
+        return grows;
+    }
+
     /** Whatever the rule says. */
     public synchronized void acquire(Account account, long permits) {
         used += permits;

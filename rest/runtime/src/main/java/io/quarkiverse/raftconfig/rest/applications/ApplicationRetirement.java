@@ -32,7 +32,6 @@ import io.quarkiverse.raftconfig.writes.TokenRules;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Handles the request that retires an application: it removes everything that the store has of it, in one revision. */
 public record ApplicationRetirement(Node node, ConfigClient client, WriteResponses writeResponses, TokenSettings settings) {
@@ -50,7 +49,7 @@ public record ApplicationRetirement(Node node, ConfigClient client, WriteRespons
         // The write expects the state that the response lists, so nothing is left behind that was written meanwhile.
         Uni<ResponseBuilder> attempt = Uni.createFrom()
                 .deferred(() -> client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())))
-                .plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()))
+                .plug(ResultDelivery.on(call.memory().workers()))
                 .flatMap(state -> write(request, application, state));
         return requireStopped(application).chain(() -> request.matchedRevision() >= 0 ? attempt
                 : attempt.onFailure(RevisionMismatch.class).retry().until(mismatch -> !request.timeout().isOver()));
@@ -85,7 +84,7 @@ public record ApplicationRetirement(Node node, ConfigClient client, WriteRespons
                 .expecting(state.revision()).withExpectedPrefix(prefix);
         request.memory().addForStored(MemoryEstimates.ofWritten(state.table().after(prefix, null)));
         Write write = request.write(new RetirementWrite(application), transaction).with(Write.Option.AFTER_READ);
-        return client.write(write).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(written -> {
+        return client.write(write).plug(ResultDelivery.on(request.memory().workers())).flatMap(written -> {
             ObjectNode view = view(application, state, request);
             long revision = written.applied().revision();
             return written.proposal() != null ? writeResponses.proposed(request, written, view)

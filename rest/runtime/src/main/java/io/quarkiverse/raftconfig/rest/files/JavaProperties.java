@@ -5,7 +5,7 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.Collection;
-import java.util.Locale;
+import java.util.HexFormat;
 import java.util.Properties;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -36,9 +36,6 @@ final class JavaProperties {
 
     /** Indented {@code .properties} files use equals signs. */
     private static final Pattern EQUALS_SIGN = Pattern.compile(LINE + "[ \t]*+[^#!\\s=:]++[ \t]*+=");
-
-    /** {@link Properties} does not escape them. A terminal would obey them, and an import takes NUL for a sign of UTF-16. */
-    private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}&&[^\n]]");
 
     /** Separates documents for Spring Boot. For others it is a comment, unless it continues a line. */
     private static final Pattern DOCUMENT = Pattern.compile("(?m)^(?<!\\\\[\r\n])(?<!\\\\\r\n)[#!]---[ \t]*$");
@@ -109,6 +106,20 @@ final class JavaProperties {
         return text.toString();
     }
 
+    /** {@link Properties} does not escape them. A terminal would obey them, and an import takes NUL for a sign of UTF-16. */
+    private static String withoutControls(String line) {
+        StringBuilder escaped = new StringBuilder(line.length());
+        for (int i = 0; i < line.length(); i++) {
+            char c = line.charAt(i);
+            if (Character.isISOControl(c) && c != '\n') {
+                escaped.append("\\u").append(HexFormat.of().toHexDigits(c));
+            } else {
+                escaped.append(c);
+            }
+        }
+        return escaped.toString();
+    }
+
     private static String line(Property property) {
         try {
             Properties one = new Properties();
@@ -116,8 +127,7 @@ final class JavaProperties {
             StringWriter stored = new StringWriter();
             one.store(stored, null);
             String[] dateAndLine = stored.toString().split(System.lineSeparator(), 2);
-            String line = dateAndLine[1].replace(System.lineSeparator(), "\n");
-            return CONTROLS.matcher(line).replaceAll(it -> String.format(Locale.ROOT, "\\\\u%04x", (int) it.group().charAt(0)));
+            return withoutControls(dateAndLine[1].replace(System.lineSeparator(), "\n"));
         } catch (IOException e) {
             throw new UncheckedIOException("writing to memory", e);
         }

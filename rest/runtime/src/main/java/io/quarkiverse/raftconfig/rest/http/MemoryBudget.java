@@ -4,6 +4,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 import io.quarkiverse.raftconfig.writes.client.SharedPermits;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.ext.web.RoutingContext;
 
 /**
@@ -17,6 +18,9 @@ public final class MemoryBudget {
     final SharedPermits bytes;
     /** One backup or restore at a time is admitted even if the budget is used up. */
     final Semaphore reservedRoom = new Semaphore(1);
+    /** Two are enough for a long import beside other requests. */
+    final WorkerShares workers = new WorkerShares(task -> Infrastructure.getDefaultWorkerPool().execute(task),
+            Math.max(2, Runtime.getRuntime().availableProcessors() / 2));
 
     public MemoryBudget(long heapBytes) {
         this.heapBytes = heapBytes;
@@ -35,7 +39,7 @@ public final class MemoryBudget {
     /**
      * The claim of {@code request}, which is the same for each call.
      *
-     * @param account of its caller. Only called for a large request
+     * @param account of its caller. Only called for a request that is large, or needs a worker thread
      */
     public MemoryClaim claimOf(RoutingContext request, Supplier<SharedPermits.Account> account) {
         MemoryClaim claim = request.get(KEY);

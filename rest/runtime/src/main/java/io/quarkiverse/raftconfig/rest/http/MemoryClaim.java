@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.rest.http;
 
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -9,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.writes.client.SharedPermits;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /**
  * The memory that one request needs, by the figures of {@link MemoryEstimates}. A request adds to its claim before it
@@ -55,22 +56,22 @@ public final class MemoryClaim {
                             + (budget.heapBytes >> 20) + " MiB. "
                             + (isBackup ? "Enlarge the heap" : "Split the request, or enlarge the heap"));
         }
-        if (account == null) {
-            account = caller.get();
-        }
+
         long more = Math.min(neededBytes, budget.countedBytesMax()) - countedBytes;
         if (isAbandoned) {
-            throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, "The client has closed the connection");
+            throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, "The request has ended");
         } else if (hasReservedRoom) {
-            budget.bytes.acquire(account, more);
-        } else if (more > 0 && !budget.bytes.tryAcquire(account, more)) {
+            budget.bytes.acquire(account(), more);
+        } else if (more > 0 && !budget.bytes.tryGrow(account(), countedBytes, more)) {
+            countedBytes = 0;
+            isAbandoned = true;
             throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS,
                     "Other large requests use the memory that this node has for them. Retry later");
         }
         countedBytes += more;
     }
 
-    /** Adds the parts one by one, so that a request that has no room does not look at all of its properties. */
+    /** Adds the parts one by one, so that the later ones are not computed for a request that has no room. */
     public void add(LongStream parts) {
         parts.forEach(this::add);
     }
@@ -92,7 +93,19 @@ public final class MemoryClaim {
     /** Does {@code work} on this thread, or on a worker thread if the request is large. */
     public <T> Uni<T> run(Supplier<Uni<? extends T>> work) {
         Uni<T> result = Uni.createFrom().deferred(work);
-        return isLarge() ? result.runSubscriptionOn(Infrastructure.getDefaultWorkerPool()) : result;
+        return isLarge() ? result.runSubscriptionOn(workers()) : result;
+    }
+
+    /** The worker threads of the caller, for work that may take long. */
+    public Executor workers() {
+        return task -> budget.workers.execute(String.join(" ", new TreeSet<>(account().names())), task);
+    }
+
+    private synchronized SharedPermits.Account account() {
+        if (account == null) {
+            account = caller.get();
+        }
+        return account;
     }
 
     /** Adds {@code bytes}, and then computes {@code result} as {@link #run} does. */

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest.http;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -43,32 +44,45 @@ public final class MemoryEstimates {
         return WRITTEN_PROPERTY + ofName(name) + ofText(value);
     }
 
-    /** As {@link #ofWritten(String, String)}, for stored properties that a write changes or removes. */
-    public static LongStream ofWritten(Stream<Property> properties) {
-        return properties.mapToLong(it -> ofWritten(it.name(), it.value()));
-    }
-
-    public static LongStream ofWritten(Collection<PropertyChange> changes) {
-        return ofShown(changes).map(bytes -> bytes + WRITTEN_PROPERTY);
-    }
-
-    /** The stored properties that {@code changes} overwrite or remove. The response has their old values. */
-    public static LongStream ofReplaced(List<Change> changes, ConfigTable stored) {
-        return changes.stream().mapToLong(change -> stored.get(change.name())
-                .map(old -> change.value() == null ? ofWritten(old.name(), old.value()) : ofText(old.value())).orElse(0L));
-    }
-
     /** A property in a response. */
     public static long ofShown(String name, @Nullable String value) {
         return SHOWN_PROPERTY + ofName(name) + ofText(value);
     }
 
-    public static long ofShown(@Nullable Property property) {
-        return property == null ? 0 : ofShown(property.name(), property.value()) + ofText(property.comment());
+    /** Stored properties that a write changes or removes. */
+    public static LongStream ofWritten(Stream<Property> properties) {
+        return ofStored(properties.toList(), WRITTEN_PROPERTY);
+    }
+
+    public static LongStream ofWritten(Collection<PropertyChange> changes) {
+        return ofWritten(beforeAndAfter(changes));
+    }
+
+    /** The stored properties that {@code changes} overwrite or remove. The response has their old values. */
+    public static LongStream ofReplaced(List<Change> changes, ConfigTable stored) {
+        return ofShown(changes.stream().flatMap(change -> stored.get(change.name()).stream()));
+    }
+
+    /** Stored properties in a response. */
+    public static LongStream ofShown(Stream<Property> properties) {
+        return ofStored(properties.toList(), SHOWN_PROPERTY);
     }
 
     public static LongStream ofShown(Collection<PropertyChange> changes) {
-        return changes.stream().mapToLong(it -> ofShown(it.before()) + ofShown(it.after()));
+        return ofShown(beforeAndAfter(changes));
+    }
+
+    private static Stream<Property> beforeAndAfter(Collection<PropertyChange> changes) {
+        return changes.stream().flatMap(it -> Stream.of(it.before(), it.after())).filter(Objects::nonNull);
+    }
+
+    /** First what their lengths show, and then their escapes and comments. So a request that has no room reads no value. */
+    private static LongStream ofStored(List<Property> properties, int bytesOfEach) {
+        long byLengths = properties.stream()
+                .mapToLong(it -> bytesOfEach + ofName(it.name()) + (long) TEXT_COPIES * it.value().length()).sum();
+        return LongStream.concat(LongStream.of(byLengths),
+                properties.stream()
+                        .mapToLong(it -> ofText(it.value()) - (long) TEXT_COPIES * it.value().length() + ofText(it.comment())));
     }
 
     /** @param length of the values, of which a page has at most {@link PropertyViews#PAGE_BYTES} */
@@ -87,7 +101,7 @@ public final class MemoryEstimates {
     }
 
     private static long ofName(String name) {
-        long bytes = ofText(name);
+        long bytes = (long) TEXT_COPIES * name.length();
         for (int at = name.indexOf('['); at >= 0; at = name.indexOf('[', at + 1)) {
             bytes += INDEX;
         }

@@ -74,7 +74,6 @@ import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /**
  * Exports properties to a file, and imports them. An import writes the differences in one transaction, and a list in the file
@@ -131,12 +130,11 @@ public final class PropertyFiles {
         MediaTypes.accepted(call.headers(), format.type());
         // With the parameter, each format has a URL of its own.
         int representation = named == null || (isOfFlags && format == FileFormat.YAML) ? format.representation() : 0;
-        return client.read(options).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).map(whole -> {
+        return client.read(options).plug(ResultDelivery.on(call.memory().workers())).map(whole -> {
             ClientVisibleState state = selection.narrow(whole);
             ConfigTable table = state.permanentAt(PropertyReads.at(revision, state).revision());
-            call.memory().add(
-                    table.after(selection.prefix(), null).filter(it -> selection.has(it.name()))
-                            .mapToLong(it -> MemoryEstimates.ofShown(it.name(), it.value())));
+            call.memory()
+                    .add(MemoryEstimates.ofShown(table.after(selection.prefix(), null).filter(it -> selection.has(it.name()))));
             List<Property> properties = exported(table, application, selection.prefix(), selection::has);
             Predicate<String> isSecret = secretsIn(table, application);
             String text = isOfFlags ? FlagdFile.of(properties, isSecret, call.memory()::add).write(format, call.memory()::add)
@@ -200,7 +198,7 @@ public final class PropertyFiles {
                 format.rejectOthers(text);
             }
             return read(format, text, options, limits);
-        })).runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
+        })).runSubscriptionOn(call.memory().workers())
                 .flatMap(content -> variableNames.resolve(content, options, caller.rights()))
                 .flatMap(content -> write(permitted(new Import(request, content, options), caller)));
     }
@@ -297,7 +295,7 @@ public final class PropertyFiles {
         WriteRequest request = file.request();
         Uni<ResponseBuilder> attempt = Uni.createFrom()
                 .deferred(() -> client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft())))
-                .plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()))
+                .plug(ResultDelivery.on(request.memory().workers()))
                 .flatMap(state -> write(file, request, state.narrowedTo(file.options().prefix())));
         return !request.matchesAnyRevision() || request.trial() != null ? attempt
                 : attempt.onFailure(RevisionMismatch.class).retry().until(mismatch -> !request.timeout().isOver())

@@ -24,7 +24,6 @@ import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.writes.RestoreWrite;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /**
  * Creates and restores backups. A backup is in memory as a whole, like the state itself, so {@code limits.state-size} limits
@@ -69,7 +68,7 @@ public final class BackupOperations {
         call.throwIfInvalid();
 
         Uni<ResponseBuilder> restored = Uni.createFrom().item(() -> read(call.takeBody()))
-                .runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
+                .runSubscriptionOn(call.memory().workers())
                 .flatMap(backup -> client
                         .write(request.write(new RestoreWrite(backup), request.transaction(null, List.of())))
                         .onFailure(OutcomeUnknown.class).transform(Problem::ofRestore)

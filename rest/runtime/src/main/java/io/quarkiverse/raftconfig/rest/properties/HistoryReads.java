@@ -38,7 +38,6 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Reads the history: who changed what, when and why, and how two revisions differ. */
 public final class HistoryReads {
@@ -100,7 +99,7 @@ public final class HistoryReads {
 
     /** On a worker thread, because a search can pass through the whole history. */
     private Uni<ClientVisibleState> read(ApiCall call, PropertySelection selection) {
-        return client.read(call.readOptions()).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()))
+        return client.read(call.readOptions()).plug(ResultDelivery.on(call.memory().workers()))
                 .map(selection::narrow);
     }
 

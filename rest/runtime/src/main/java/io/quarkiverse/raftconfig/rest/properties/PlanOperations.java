@@ -24,7 +24,6 @@ import io.quarkiverse.raftconfig.writes.CancelPlanWrite;
 import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Shows what is planned and what was dropped, and cancels plans. */
 public final class PlanOperations {
@@ -44,7 +43,7 @@ public final class PlanOperations {
     public Uni<ResponseBuilder> list(ApiCall call) {
         Caller caller = Caller.of(call);
         PropertySelection selection = caller.select(call.storedPrefix());
-        return client.read(call.readOptions()).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).map(state -> {
+        return client.read(call.readOptions()).plug(ResultDelivery.on(call.memory().workers())).map(state -> {
             List<PlannedChange> plans = state.plans().stream().filter(it -> selection.has(it.name())).toList();
             call.memory().add(plans.stream().mapToLong(it -> MemoryEstimates.ofShown(it.name(), it.value())));
             ObjectNode view = Json.object().put("revision", state.revision());

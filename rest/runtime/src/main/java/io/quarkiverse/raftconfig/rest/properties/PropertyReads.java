@@ -35,7 +35,6 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Reads properties: a list in pages, or one by name. */
 public final class PropertyReads {
@@ -55,16 +54,18 @@ public final class PropertyReads {
         PropertySelection selection = Caller.of(call).select(prefix);
         ReadOptions options = call.readOptions();
         // The cursor may be from another node, and this one may not have its revision yet.
-        Uni<ConfigTable> table = cursor == null ? read(options, revision).map(state -> at(revision, selection.narrow(state)))
-                : read(ReadOptions.LOCAL.withMinRevision(cursor.revision()).withTimeout(options.timeout()), cursor.revision())
+        Uni<ConfigTable> table = cursor == null
+                ? read(call, options, revision).map(state -> at(revision, selection.narrow(state)))
+                : read(call, ReadOptions.LOCAL.withMinRevision(cursor.revision()).withTimeout(options.timeout()),
+                        cursor.revision())
                         .map(state -> selection.narrow(state).at(cursor.revision()));
         return table.flatMap(it -> page(call, selection, limit, cursor, it));
     }
 
     /** The properties of an earlier {@code revision} are computed from the history, so that continues on a worker thread. */
-    private Uni<ClientVisibleState> read(ReadOptions options, @Nullable Long revision) {
+    private Uni<ClientVisibleState> read(ApiCall call, ReadOptions options, @Nullable Long revision) {
         return revision == null ? client.read(options)
-                : client.read(options).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()));
+                : client.read(options).plug(ResultDelivery.on(call.memory().workers()));
     }
 
     public Uni<ResponseBuilder> get(ApiCall call, String name) {
@@ -72,7 +73,7 @@ public final class PropertyReads {
         MediaType type = MediaTypes.accepted(call.headers(), MediaTypes.JSON, MediaTypes.TEXT);
         call.checks().name("name", name);
         Long revision = call.revision("revision");
-        return read(call.readOptions(), revision)
+        return read(call, call.readOptions(), revision)
                 .map(state -> found(name, at(revision, state.narrowedTo(name)), type, call.headers()));
     }
 

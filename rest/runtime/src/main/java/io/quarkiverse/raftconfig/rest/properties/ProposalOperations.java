@@ -45,7 +45,6 @@ import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Lists the changes that wait for approval, and handles the requests that approve, reject or withdraw them. */
 public final class ProposalOperations {
@@ -76,7 +75,7 @@ public final class ProposalOperations {
         Rights rights = Caller.of(call).rights();
         String prefix = call.storedPrefix();
         Predicate<Proposal> isShown = it -> isReadable(it, rights) && it.isBelow(prefix);
-        return client.read(call.readOptions()).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).map(state -> {
+        return client.read(call.readOptions()).plug(ResultDelivery.on(call.memory().workers())).map(state -> {
             List<Proposal> open = state.proposals().stream().filter(isShown).toList();
             open.forEach(it -> call.memory().add(MemoryEstimates.ofShown(state.differenceOf(it).changes())));
             ObjectNode view = Json.object().put("revision", state.revision());
@@ -128,7 +127,7 @@ public final class ProposalOperations {
         }
         long number = Objects.requireNonNull(named);
         return client.read(ReadOptions.LINEARIZABLE.withTimeout(request.timeLeft()))
-                .plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).flatMap(state -> {
+                .plug(ResultDelivery.on(call.memory().workers())).flatMap(state -> {
                     Proposal proposal = approvable(number, prefix, caller, state);
                     call.memory().addForStored(MemoryEstimates.ofWritten(state.differenceOf(proposal).changes()));
                     Transaction approval = request.transaction(comment(proposal), List.of())

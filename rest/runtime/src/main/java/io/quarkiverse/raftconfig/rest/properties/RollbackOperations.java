@@ -23,7 +23,6 @@ import io.quarkiverse.raftconfig.writes.RollbackWrite;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Handles the request for a rollback, which restores the values of an older revision as a new revision. */
 public final class RollbackOperations {
@@ -65,8 +64,8 @@ public final class RollbackOperations {
                 call.memory().addForStored(MemoryEstimates.ofWritten(state.diff(toRevision, state.revision(), prefix)));
             }
             return client.write(write);
-        }).runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
-                .plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()))
+        }).runSubscriptionOn(call.memory().workers())
+                .plug(ResultDelivery.on(call.memory().workers()))
                 .flatMap(completed -> completed.proposal() == null
                         ? response(completed, toRevision, request)
                         : writeResponses.proposed(request, completed, Json.object()));

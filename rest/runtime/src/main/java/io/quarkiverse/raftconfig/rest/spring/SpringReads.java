@@ -33,7 +33,6 @@ import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Reads properties for applications with a client of Spring Cloud Config. */
 public final class SpringReads {
@@ -88,14 +87,15 @@ public final class SpringReads {
                 : name -> true;
         ClientDialect dialect = type.equals(SPRING) ? ClientDialect.SPRING : ClientDialect.QUARKUS;
         Uni<ClientVisibleState> read = address == Address.CURRENT ? client.read(confirmed) : newest();
-        return read.plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool())).map(state -> {
+        return read.plug(ResultDelivery.on(call.memory().workers())).map(state -> {
             List<String> unknown = address == Address.LENIENT ? List.of() : sources.unknownLabels(state.table(), isVisible);
             if (!unknown.isEmpty()) {
                 throw Problem.notFound("There are no properties below \"" + PropertyName.shortened(unknown, it -> it)
                         + "\". A label is the beginning of names, such as orders., and not a branch");
             }
-            call.memory().add(sources.prefixes().stream().flatMap(prefix -> state.table().after(prefix, null))
-                    .filter(it -> isVisible.test(it.name())).mapToLong(MemoryEstimates::ofShown));
+            call.memory().add(
+                    MemoryEstimates.ofShown(sources.prefixes().stream().flatMap(prefix -> state.table().after(prefix, null))
+                            .filter(it -> isVisible.test(it.name()))));
             ConfigTable shown = shown(state.table(), sources.prefixes(), isVisible);
             return Response.ok(Json.bytes(sources.view(shown, dialect, address == Address.LENIENT, call.memory()::add)), type);
         });

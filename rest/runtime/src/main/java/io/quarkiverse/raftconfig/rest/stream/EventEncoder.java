@@ -20,8 +20,8 @@ import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * Encodes server-sent events (HTML standard). All watches of a prefix share the encoded form of a change, which is cached for
- * a while. Thread-safe.
+ * Encodes server-sent events (HTML standard). A hundred watches must not encode the same text a hundred times,
+ * so a small event is cached for a while, and so is each element of a large one. Thread-safe.
  */
 final class EventEncoder {
     private static final long CACHE_BYTES_MAX = 4 << 20;

@@ -43,6 +43,17 @@ class MemoryBudgetTest {
     }
 
     @Test
+    void ofTwoRequestsThatOutgrowTheBudgetOneGoesOn() {
+        MemoryClaim first = claim("orders");
+        MemoryClaim second = claim("orders");
+        first.add(45 * MIB);
+        second.add(45 * MIB);
+
+        assertRejected(first, 25 * MIB, LimitExceeded.Kind.TOO_MANY_REQUESTS);
+        second.add(25 * MIB);
+    }
+
+    @Test
     void oneBackupAlwaysHasRoom() {
         // given a budget and a reserve that are used up
         claim("orders").add(60 * MIB);
