@@ -9,9 +9,11 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Figure 3: five properties hold at all times, whatever the network, the disks and the nodes do. */
+@Tag("slow")
 class SafetyPropertiesTest {
     /** In so many, everything happens that is counted. */
     private static final int SEEDS_ENOUGH = 150;

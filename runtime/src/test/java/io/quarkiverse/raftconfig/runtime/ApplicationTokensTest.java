@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
 /** Nodes that follow with a token for one application, over real sockets. */
+@Tag("slow")
 class ApplicationTokensTest {
 
     private static final String SECRET = "a secret that only the nodes of this test have";

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
 /** Nodes that follow a cluster of one, over real sockets. */
+@Tag("slow")
 class FollowingNodesTest {
     private static final String SECRET = "a secret that only the nodes of this test have";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
@@ -19,6 +20,7 @@ import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
 
 /** A client may send an idempotency key with each write, 200 times a second, and needs no setting for that. */
+@Tag("slow")
 class KeyedWritesTest {
     private static final int INTERVAL_MILLIS = 1000 / 200;
 

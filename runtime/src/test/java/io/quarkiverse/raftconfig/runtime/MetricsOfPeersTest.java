@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import io.quarkus.micrometer.runtime.config.MicrometerConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
 /** The metrics of peers, in the registry of an application. */
+@Tag("slow")
 class MetricsOfPeersTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ import io.quarkiverse.raftconfig.writes.client.TestWrites;
 import io.quarkus.runtime.LaunchMode;
 
 /** A value is checked by all applications that read it: a member, and nodes that follow it over real sockets. */
+@Tag("slow")
 class OtherApplicationsTest {
     private static final String SECRET = "a secret that only the nodes of this test have";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -31,6 +31,7 @@ import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 
 /** Which nodes start and are ready while the cluster has no majority, or no member. Over real sockets. */
+@Tag("slow")
 class OutageTest {
     private static final String SECRET = "a secret that only the nodes of this test have";
     private static final String FEED = "feed";

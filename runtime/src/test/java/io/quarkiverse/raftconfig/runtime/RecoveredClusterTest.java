@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.tool.RaftConfigTool;
 
 /** The last resort, over real sockets and real directories, with the tool as a process of its own. */
+@Tag("slow")
 class RecoveredClusterTest {
     @Test
     void goesOnAloneAndHearsNothingOfTheOldCluster(@TempDir Path parent) throws Exception {

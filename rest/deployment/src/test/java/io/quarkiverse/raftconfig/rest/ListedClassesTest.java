@@ -9,12 +9,14 @@ import java.util.logging.Level;
 
 import jakarta.ws.rs.core.Application;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkus.test.QuarkusUnitTest;
 
 /** A warning is logged if the application lists its resources and the HTTP API is missing. */
+@Tag("slow")
 class ListedClassesTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()

@@ -3,22 +3,25 @@ package io.quarkiverse.raftconfig.rest;
 import java.util.Map;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 import io.quarkiverse.raftconfig.rest.access.LoginNamesChapter;
 import io.quarkiverse.raftconfig.rest.access.Logins;
 import io.quarkiverse.raftconfig.rest.applications.OtherValuesChapter;
+import io.quarkiverse.raftconfig.rest.http.SmallHeap;
 import io.quarkiverse.raftconfig.rest.properties.RequiredTrialsChapter;
 import io.quarkiverse.raftconfig.rest.spring.SpringApiChapter;
 import io.quarkiverse.raftconfig.testing.SharedApplication;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** The chapters whose callers log in. */
+@Tag("slow")
 public class LoginsTest implements SharedApplication {
     @Override
     public QuarkusUnitTest application() {
         Map<String, String> users = Map.of("root", "raft-config-admin", "ann", "raft-config-write", "ben", "raft-config-write",
                 "rae", "raft-config-read", "kim", "kims", "bot", "bots");
-        return Logins.required(new QuarkusUnitTest().withEmptyApplication(), users)
+        return Logins.required(new QuarkusUnitTest().withApplicationRoot(jar -> jar.addClass(SmallHeap.class)), users)
                 .overrideRuntimeConfigKey("quarkus.raft-config.node-id", "a")
                 // For SpringApiChapter.
                 .overrideRuntimeConfigKey("quarkus.raft-config.rights.prefixes.\"fees.\".read", "kims,bots")

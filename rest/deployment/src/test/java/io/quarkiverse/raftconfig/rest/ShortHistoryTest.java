@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.rest;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 import io.quarkiverse.raftconfig.rest.imports.FilesApiChapter;
 import io.quarkiverse.raftconfig.rest.properties.HistoryApiChapter;
@@ -9,6 +10,7 @@ import io.quarkiverse.raftconfig.testing.SharedApplication;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** The chapters that reach the end of the history, or the limit of an import. */
+@Tag("slow")
 public class ShortHistoryTest implements SharedApplication {
     @Override
     public QuarkusUnitTest application() {

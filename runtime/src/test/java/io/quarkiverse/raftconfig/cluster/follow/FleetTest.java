@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
  * Counts what a write and the restart of a member send through a tree of many applications, each with 50 followers. The tests
  * print the figures of {@code docs/reference/performance.md}.
  */
+@Tag("slow")
 class FleetTest {
 
     /** The default of {@code followers.max}. */

@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 import io.smallrye.mutiny.unchecked.Unchecked;
 
 /** What the links between followers and the nodes that serve them carry, and how they end: over real sockets on loopback. */
+@Tag("slow")
 class FeedTransportTest {
     private static final PeerSecurity TLS = new PeerSecurity(
             SecretCredentials.withFollowers("the secret of all nodes in these tests", null, new NodeId("a")), false);

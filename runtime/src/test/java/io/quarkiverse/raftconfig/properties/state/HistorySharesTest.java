@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Each application keeps its history. */
+@Tag("slow")
 class HistorySharesTest {
     private static final long ANY = Long.MAX_VALUE;
     private static final List<String> PREFIXES = List.of("%orders.", "%billing.", "%stock.", "shared.");

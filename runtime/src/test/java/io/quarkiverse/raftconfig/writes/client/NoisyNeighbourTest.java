@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Property;
@@ -22,6 +23,7 @@ import io.quarkiverse.raftconfig.writes.WriteSchedule;
  * <p>
  * {@code -Dneighbour.first} chooses other seeds, and {@code -Dneighbour.seeds} how many.
  */
+@Tag("slow")
 class NoisyNeighbourTest {
     private static final int OPERATIONS = 30;
 

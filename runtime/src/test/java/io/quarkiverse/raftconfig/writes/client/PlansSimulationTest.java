@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
@@ -44,6 +45,7 @@ import io.quarkiverse.raftconfig.writes.WriteSchedule;
  * sometimes all of them. A plan is made exactly once and never before its time, and a temporary value never outlives its end by
  * more than the time without a leader.
  */
+@Tag("slow")
 class PlansSimulationTest {
     private static final int SEEDS = Integer.getInteger("plans.seeds", 10);
     private static final WriteLimits LIMITS = new WriteLimits(200, 100, new StoreLimits(1_000, 1_000_000), 100, 20_000, 30_000,

@@ -10,6 +10,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import com.sun.management.ThreadMXBean;
@@ -25,6 +26,7 @@ import io.quarkiverse.raftconfig.runtime.WiredNode;
  * <p>
  * If a test fails, look for work that a write repeats or does not need. Raise a figure only for work that must be done.
  */
+@Tag("slow")
 class AllocationTest {
 
     private static final long PUT_IN_JAVA_BYTES = 51_500;

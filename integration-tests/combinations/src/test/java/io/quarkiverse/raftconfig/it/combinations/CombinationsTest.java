@@ -37,6 +37,7 @@ import io.quarkiverse.raftconfig.it.combinations.Combination.Value;
 /**
  * Each {@link Combination} of the options of a write is rejected as the table says, or it is made as {@link Scenario} expects.
  */
+@Tag("slow")
 class CombinationsTest {
 
     /** What is rejected, according to the docs. In Java, 400 is an {@code IllegalArgumentException}, and 422 is a refusal. */

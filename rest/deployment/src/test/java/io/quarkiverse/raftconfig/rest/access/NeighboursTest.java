@@ -27,18 +27,21 @@ import java.util.stream.Stream;
 import jakarta.inject.Inject;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.it.Ports;
+import io.quarkiverse.raftconfig.rest.http.SmallHeap;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 
 /** Olga of orders uses up what the teams share, through the HTTP API. Bill of billing goes on. */
+@Tag("slow")
 class NeighboursTest {
     private static final String API = "/raft-config/v1/";
     private static final int REVISIONS = 80;
@@ -46,7 +49,7 @@ class NeighboursTest {
 
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = Logins.required(
-            new QuarkusUnitTest().withApplicationRoot(jar -> jar.addClasses(Logins.class, Ports.class)),
+            new QuarkusUnitTest().withApplicationRoot(jar -> jar.addClasses(Logins.class, Ports.class, SmallHeap.class)),
             Map.of("root", "raft-config-admin", "olga", "team-orders", "otto", "team-orders", "bill", "team-billing"))
             .overrideConfigKey("quarkus.raft-config.application", "store")
             .overrideConfigKey("quarkus.raft-config.node-id", "a")

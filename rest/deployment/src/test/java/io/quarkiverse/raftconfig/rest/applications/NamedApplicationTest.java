@@ -75,6 +75,7 @@ import io.smallrye.config.WithDefault;
 
 /** The application {@code orders} has its own properties, and a file with them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 class NamedApplicationTest {
     private static final String API = "/raft-config/v1/";
 

@@ -17,6 +17,7 @@ import jakarta.inject.Inject;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.response.ValidatableResponse;
 
 /** A write is rejected if the application could start before it, and not after it. */
+@Tag("slow")
 class NextStartTest {
     private static final String V1 = "/raft-config/v1/";
     private static final String ALL = V1 + "properties";

@@ -37,7 +37,7 @@ class LargeResponseSenderTest {
 
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(LargeChange.class, SlowReader.class, SmallHeap.class));
+            .withApplicationRoot(jar -> jar.addClasses(LargeChange.class, SlowReader.class, TinyHeap.class));
 
     /** More than the buffers of two connections. */
     @BeforeEach
@@ -105,7 +105,7 @@ class LargeResponseSenderTest {
     }
 
     /** An export of the store needs more than half of its budget. */
-    static class SmallHeap {
+    static class TinyHeap {
         @Produces
         @Singleton
         MemoryBudget budget() {

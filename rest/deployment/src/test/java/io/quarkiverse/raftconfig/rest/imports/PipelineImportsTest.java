@@ -46,6 +46,7 @@ import io.restassured.specification.RequestSpecification;
 
 /** What a pipeline needs to import the files of a repository. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("slow")
 class PipelineImportsTest {
     private static final String API = "/raft-config/v1/";
     private static final String FROM_GIT = "mode=replace&prefix=shop.&source=acme/config";

@@ -13,6 +13,7 @@ import java.util.Map;
 import jakarta.inject.Inject;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -28,6 +29,7 @@ import io.quarkus.test.QuarkusUnitTest;
  * One node of three that restarts alone: it starts with its last known values, reports that it is not ready, and rejects
  * writes.
  */
+@Tag("slow")
 class AloneTest {
     private static final Path DIRECTORY = StoredState.newDirectory();
 

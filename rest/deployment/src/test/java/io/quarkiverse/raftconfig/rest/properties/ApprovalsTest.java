@@ -45,6 +45,7 @@ import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
 
 /** Changes that a second person must approve: {@code names.approval}. */
+@Tag("slow")
 class ApprovalsTest {
     static final String API = "/raft-config/v1/";
     private static final String FEE = API + "properties/shop.fee";

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
@@ -289,7 +290,7 @@ class WatchApiTest {
             String id = "";
             String line;
             do {
-                line = String.valueOf(lines.readLine());
+                line = Objects.requireNonNull(lines.readLine(), "the connection has ended");
                 if (line.startsWith("id: ")) {
                     id = line.substring("id: ".length());
                 } else if (line.equals("event: change")) {

@@ -45,6 +45,7 @@ final class EventStream {
 
     /** The rest of the event that is being written. */
     private Iterator<Buffer> parts = Collections.emptyIterator();
+    private boolean isSnapshot;
     private long timer = -1;
     private long expiry = -1;
     private long hadRoomNanos = System.nanoTime();
@@ -169,6 +170,7 @@ final class EventStream {
                 && change.revision().changes().stream().noneMatch(it -> selection.has(it.name()))) {
             event = watch.next();
         }
+        isSnapshot = event instanceof WatchEvent.Snapshot;
         if (event instanceof WatchEvent.Snapshot opening) {
             parts = encoder.snapshot(opening.state(), selection, watch.clusterId());
             return parts.next();
@@ -186,8 +188,8 @@ final class EventStream {
         write();
         if (end.isDone()) {
             return;
-        } else if (parts.hasNext() && watch.isCompacted()) {
-            // The event shares its memory with the history only as long as the history keeps its revision.
+        } else if (isSnapshot && parts.hasNext() && watch.isCompacted()) {
+            // The snapshot shares its memory with the history only as long as the history keeps its revision.
             closeConnection();
         } else if (hasRoom()) {
             if (!parts.hasNext()) {
