@@ -20,7 +20,6 @@ import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.smallrye.mutiny.Uni;
 
 /**
@@ -122,8 +121,8 @@ public final class AuditLog {
     }
 
     static String describeChanges(Write write) {
-        List<Change> changes = Stream.concat(write.changes().stream(), write.internal().stream()).distinct().toList();
-        return PropertyName.shortened(changes, it -> what(it.name(), it.value() == null));
+        return PropertyName.shortened(Stream.concat(write.changes().stream(), write.internal().stream())
+                .map(it -> what(it.name(), it.value() == null)).distinct().toList(), text -> text);
     }
 
     private static String what(String name, boolean isRemoved) {

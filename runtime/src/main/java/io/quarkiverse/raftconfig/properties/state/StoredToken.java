@@ -93,9 +93,9 @@ public record StoredToken(String key, TokenScope scope, long revision, String by
         return key.substring(0, ID_LENGTH);
     }
 
-    /** @param stored the name under which a token is stored */
+    /** @param stored the name under which a token is stored, or a name in a rejected write that begins like one */
     public static String idIn(String stored) {
-        return idOf(stored.substring(PREFIX.length()));
+        return stored.substring(PREFIX.length(), Math.min(PREFIX.length() + ID_LENGTH, stored.length()));
     }
 
     private static String nameOf(String key, TokenScope scope) {

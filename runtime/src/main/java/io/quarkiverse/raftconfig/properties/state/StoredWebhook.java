@@ -53,9 +53,9 @@ public record StoredWebhook(String id, @Nullable String application, Property de
         return revision.changes().stream().allMatch(it -> isProgress(it.name()));
     }
 
-    /** @param stored one of the names of a webhook */
+    /** @param stored one of the names of a webhook, or a name in a rejected write that begins like one */
     public static String idIn(String stored) {
-        return stored.substring(PREFIX.length(), ID_END);
+        return stored.substring(PREFIX.length(), Math.min(ID_END, stored.length()));
     }
 
     public static String descriptionName(String id, @Nullable String application) {

@@ -7,6 +7,7 @@ import java.util.List;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused;
@@ -17,7 +18,7 @@ import io.quarkiverse.raftconfig.writes.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 
-/** The work of some rules grows with the square of the length of a name. */
+/** Names that are too long or too short for the code that looks into them. */
 class LongNamesTest {
 
     @ParameterizedTest
@@ -36,5 +37,16 @@ class LongNamesTest {
         // then
         assertThatThrownBy(() -> client.write(write).await().indefinitely()).isInstanceOf(Refused.class)
                 .hasMessageContaining("at most 255 bytes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "%webhook+", "%webhook+a", "%token+", "%token+a" })
+    void aShortNameThatBeginsLikeAnInternalOneIsRejected(String name) {
+        ConfigClient client = new ConfigClient(new InMemoryNode(), TestRules.of(WriteLimits.DEFAULTS, NameRules.DEFAULTS),
+                AnyThread.alone(), 0);
+        Write write = Write.of(Write.Origin.JAVA, ChangeWrite.KIND,
+                new Transaction("ann", null, null, List.of(new Change(name, "1", Expectation.none()))), Duration.ofMinutes(1));
+
+        assertThatThrownBy(() -> client.write(write).await().indefinitely()).isInstanceOf(Refused.class);
     }
 }

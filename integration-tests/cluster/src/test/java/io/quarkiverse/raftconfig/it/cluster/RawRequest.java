@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.http.HttpHeaders;
@@ -19,17 +20,16 @@ import java.util.TreeMap;
  * sent, and it needs no memory for a large body.
  *
  * @param target the path below the API with its query, encoded
- * @param beginning of the body
+ * @param beginning of the body, in ASCII
  * @param length of the whole body. Spaces follow its beginning
  */
-record RawRequest(String user, String method, String target, String type, String accept, byte[] beginning, long length) {
+record RawRequest(String user, String method, String target, String type, String accept, String beginning, long length) {
 
     private static final int TIMEOUT_MILLIS = 120_000;
     private static final byte[] SPACES = " ".repeat(64 << 10).getBytes(StandardCharsets.US_ASCII);
 
     static RawRequest of(String user, String method, String target, String type, String body) {
-        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-        return new RawRequest(user, method, target, type, "*/*", bytes, bytes.length);
+        return new RawRequest(user, method, target, type, "*/*", body, body.length());
     }
 
     RawRequest paddedTo(long wholeLength) {
@@ -69,7 +69,7 @@ record RawRequest(String user, String method, String target, String type, String
 
     void leaveAfterBeginning(Replica member, long announcedLength) throws IOException {
         try (Socket socket = sendHead(member, announcedLength)) {
-            socket.getOutputStream().write(beginning);
+            socket.getOutputStream().write(beginning.getBytes(StandardCharsets.US_ASCII));
         }
     }
 
@@ -77,7 +77,7 @@ record RawRequest(String user, String method, String target, String type, String
         Socket socket = new Socket();
         socket.setReceiveBufferSize(64 << 10);
         socket.setSoTimeout(TIMEOUT_MILLIS);
-        socket.connect(new InetSocketAddress("127.0.0.1", member.httpPort()));
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), member.httpPort()));
         String login = Base64.getEncoder().encodeToString((user + ":of-" + user).getBytes(StandardCharsets.UTF_8));
         OutputStream out = socket.getOutputStream();
         out.write((method + " " + ApiDocument.BASE + target + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Basic " + login
@@ -88,8 +88,8 @@ record RawRequest(String user, String method, String target, String type, String
 
     private void sendBody(OutputStream out) {
         try {
-            out.write(beginning);
-            for (long left = length - beginning.length; left > 0; left -= SPACES.length) {
+            out.write(beginning.getBytes(StandardCharsets.US_ASCII));
+            for (long left = length - beginning.length(); left > 0; left -= SPACES.length) {
                 out.write(SPACES, 0, (int) Math.min(left, SPACES.length));
             }
         } catch (IOException closed) {
@@ -112,6 +112,6 @@ record RawRequest(String user, String method, String target, String type, String
     public String toString() {
         return method + " " + target.substring(0, Math.min(target.length(), 100)) + " with " + length
                 + " bytes that begin with "
-                + new String(beginning, 0, Math.min(beginning.length, 30), StandardCharsets.UTF_8).replace('\n', ' ');
+                + beginning.substring(0, Math.min(beginning.length(), 30)).replace('\n', ' ');
     }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.rest.files.FileFormat;
@@ -18,9 +17,6 @@ import io.quarkiverse.raftconfig.writes.WriteLimits;
 
 /** What clients of the HTTP API send. Only this class calls the code of that extension, in the order of an import. */
 record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements Parser {
-
-    private static final LongConsumer ANY_MEMORY = bytes -> {
-    };
 
     static final Parser PROPERTIES = of(FileFormat.PROPERTIES, """
             «# comment NUMBER
@@ -90,7 +86,7 @@ record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements
     static final Parser FLAGD = new ImportedFiles(file -> TextDecoder.readFile(file, UTF_8, text -> {
         NonConfigFileDetector.rejectText(text, FileFormat.JSON);
         return FlagdFile.read(text, text.startsWith("{") ? FileFormat.JSON : FileFormat.YAML, limits())
-                .values(FlagdFile.of(List.of(), name -> false, ANY_MEMORY), limits()).byName();
+                .values(FlagdFile.of(List.of(), name -> false, ImportedFiles::anyMemory), limits()).byName();
     }), List.of("""
             {"$evaluators": {"staff": {"in": [{"var": "id"}, [«NUMBER, »"TEXT"]]}}, "metadata": {"team": "a"}, "flags": {
               «"fNUMBER": {"state": "ENABLED", "variants": {"on": true}, "targeting": {"if": [{"$ref": "staff"}, "on"]}},
@@ -120,7 +116,11 @@ record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements
     }
 
     private static FileLimits limits() {
-        return new FileLimits(WriteLimits.DEFAULTS.importBytes(), ANY_MEMORY);
+        return new FileLimits(WriteLimits.DEFAULTS.importBytes(), ImportedFiles::anyMemory);
+    }
+
+    /** The target measures the memory itself. */
+    private static void anyMemory(long bytes) {
     }
 
     private static void unlessRejected(Runnable reading) {
