@@ -66,6 +66,9 @@ final class YamlFile {
         } catch (NumberFormatException e) {
             // From SnakeYAML. Its message quotes the file.
             throw Problem.invalid("body", "is not valid YAML: it has a \\x, \\u or \\U without a hexadecimal number");
+        } catch (IllegalArgumentException e) {
+            // From SnakeYAML, for a tag with an escaped blank at one of its ends.
+            throw Problem.invalid("body", ReasonCode.FILE_SYNTAX.of("is not valid YAML: it has an invalid tag"));
         } catch (YAMLException e) {
             throw Problem.invalid("body", "must be YAML without control characters, at most " + DEPTH_MAX
                     + " levels deep, with at most " + ALIASES_MAX + " aliases of mappings and lists");

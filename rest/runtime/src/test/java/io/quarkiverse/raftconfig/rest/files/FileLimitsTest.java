@@ -63,6 +63,11 @@ class FileLimitsTest {
     }
 
     @Test
+    void aTagThatSnakeYamlDoesNotAcceptIsRejected() {
+        assertRejected(FileFormat.YAML, "a: !!b%20 c", "invalid tag");
+    }
+
+    @Test
     void aFileInAConfigMapCountsEachTimeThatAnAliasRepeatsIt() {
         String file = CONFIG_MAP + "  a.properties: &a |\n" + "    # comment\n".repeat(50_000)
                 + lines(5_000, i -> "  a" + i + ".properties: *a");
