@@ -3131,6 +3131,29 @@ components:
     RaftConfigNeedsTrial:
       type: boolean
       description: '`true` in responses to writes if `names.trial` has the property, otherwise missing: a new value needs a trial.'
+    RaftConfigCause:
+      type: object
+      description: >-
+        The operation that made a revision. The store records it from feature level 9 on, and no comment can imitate it. The cause of an earlier
+        revision is derived from its comment.
+      required: [kind]
+      properties:
+        kind:
+          type: string
+          enum: [change, import, rollback, undo, retirement, proposal, approval, rejection, withdrawal, plan-begin, plan-end, plan-drop, plan-shortening]
+          description: >-
+            `change` is any write that has no other kind. The leader writes the kinds `plan-…`: it begins a planned change, ends a temporary value,
+            drops a planned change, or shortens durations after all nodes were stopped. Treat an unknown kind as `change`.
+        revision: {type: integer, format: int64, description: 'For a `rollback`, the revision that it restores. For an `undo`, the revision that it takes back.'}
+        source: {type: string, description: 'For an `import` that had a `source`.'}
+        commit: {type: string, description: 'For an `import` that had a `commit`.'}
+        count: {type: integer, description: 'For an `import` with a `source`, how many properties the source has afterwards.'}
+        application: {type: string, description: 'For a `retirement`.'}
+        proposer: {type: string, description: 'For an `approval`, a `rejection` and a `withdrawal`, the author of the proposal.'}
+        reason: {type: string, description: 'For a `rejection`, a `withdrawal` and a `plan-drop`, if there is one.'}
+        of:
+          type: object
+          description: 'For a `proposal` and an `approval`, the cause of what was proposed, such as `{"kind": "rollback", "revision": 3}`. It has no `of` itself.'
     RaftConfigByLeader:
       type: boolean
       description: '`true` if the leader has written it for a plan, otherwise missing. Then `by` is who planned it.'
@@ -3166,13 +3189,14 @@ components:
         names: {type: array, description: The properties that it would have changed., items: {type: string}}
         end:
           type: object
-          required: [outcome, revision, by, at, comment]
+          required: [outcome, revision, by, at, comment, cause]
           properties:
             outcome: {type: string, enum: [approved, rejected, withdrawn]}
             revision: {type: integer, format: int64, description: The revision at which it ended.}
             by: {type: string, description: Who has ended it.}
             at: {type: string, format: date-time, description: When it ended.}
             comment: {type: [string, 'null'], description: 'Begins with `proposed by`, `rejected` or `withdrawn`. The reason follows, if there is one.'}
+            cause: {$ref: '#/components/schemas/RaftConfigCause'}
     RaftConfigProposed:
       type: object
       required: [proposal]
@@ -3253,6 +3277,7 @@ components:
         modifiedBy: {type: string, description: Who made the last change; empty if unknown.}
         modifiedAt: {type: string, format: date-time, description: The time of the change.}
         comment: {type: [string, 'null'], description: 'The comment of the change, if it had one.'}
+        importedFrom: {type: string, description: 'The `source` of the import that made the last change, otherwise missing. Only in reads of properties and in the snapshot of a watch.'}
         effect:
           type: string
           enum: [live, restart, unused, unknown]
@@ -3604,13 +3629,14 @@ components:
             name: {type: string, description: 'The property name in that source, including a profile.'}
     RaftConfigRevisionMade:
       type: object
-      required: [revision, by, at, comment, changes]
+      required: [revision, by, at, comment, cause, changes]
       properties:
         revision: {type: integer, format: int64}
         by: {type: string, description: Who made the change; empty if unknown.}
         byLeader: {$ref: '#/components/schemas/RaftConfigByLeader'}
         at: {type: string, format: date-time, description: The time of the change.}
         comment: {type: [string, 'null'], description: 'The comment of the change, if it had one.'}
+        cause: {$ref: '#/components/schemas/RaftConfigCause'}
         changes: {type: array, items: {$ref: '#/components/schemas/RaftConfigChange'}}
         plans:
           type: array
@@ -3636,13 +3662,14 @@ components:
         next: {type: string, description: Send this as `after` to get the next page; missing on the last page.}
     RaftConfigPropertyRevision:
       type: object
-      required: [revision, by, at, comment, type, value, old]
+      required: [revision, by, at, comment, cause, type, value, old]
       properties:
         revision: {type: integer, format: int64}
         by: {type: string, description: Who made the change; empty if unknown.}
         byLeader: {$ref: '#/components/schemas/RaftConfigByLeader'}
         at: {type: string, format: date-time, description: The time of the change.}
         comment: {type: [string, 'null'], description: 'The comment of the change, if it had one.'}
+        cause: {$ref: '#/components/schemas/RaftConfigCause'}
         type: {type: string, enum: [NEW, UPDATE, REMOVE]}
         value: {type: [string, 'null'], description: The new value; `null` if removed or secret.}
         old: {type: [string, 'null'], description: The old value; `null` if there was none or it is secret.}
