@@ -23,7 +23,6 @@ import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
 import io.quarkiverse.raftconfig.cluster.ask.model.ReplacedValue;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
@@ -127,7 +126,7 @@ record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents de
         boolean isShared = hasName() || settings.followers().settings();
         return new LocalValueChecks(schema, usageAnalyzer, values,
                 new NextStartSimulator(schema, dependents, hypothetical, values, new MappingValidator(() -> validator)),
-                profile -> isShared || (node instanceof MemberNode member && member.applications().isProfileOfAnother(profile)),
+                profile -> isShared || node.knownApplications().isProfileOfAnother(profile),
                 settings.followers().settings());
     }
 

@@ -58,6 +58,6 @@ final class TypedSecretWarning implements NodeListener {
 
     /** A follower does not know the other builds, so it assumes that there are some. */
     private boolean mayMeetOtherBuilds() {
-        return !(node instanceof MemberNode member) || member.knowsOtherBuilds();
+        return !(node instanceof MemberNode member) || member.applications().hasOtherBuilds();
     }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
@@ -90,7 +89,7 @@ record CommandEncoder(Node node, SecretEncryption encryption) {
      */
     Transaction withBegunDurations(Transaction command, Predicate<String> isSecret) {
         if (!encryption.isOn() || !Plans.areMadeBy(command) || !SecretEncryption.hasSecret(command, isSecret)
-                || !(node instanceof MemberNode member && member.knowsLogTime())) {
+                || !node.knowsLogTime()) {
             return command;
         }
         return Plans.begun(command, node.clocks());

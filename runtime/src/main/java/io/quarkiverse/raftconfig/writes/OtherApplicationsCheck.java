@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -42,7 +41,7 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
     boolean needCurrentState(Write write, WriteContext local) {
         Transaction transaction = write.transaction();
         return !transaction.compares().isEmpty() && write.requires(WriteRule.OTHER_APPLICATIONS)
-                && nodeClient.node() instanceof MemberNode member && member.knowsOtherBuilds()
+                && nodeClient.node().knownApplications().hasOtherBuilds()
                 && (UndoWrite.isUndoOrRollback(write, local) || !transaction.otherwise().isEmpty()
                         || CheckRequests.comparesFail(transaction, local));
     }

@@ -42,7 +42,7 @@ record RetryDetector(RetryingNodeClient nodeClient, long keysAgeMillis) {
 
     /** A node with the token of one application has idempotency keys of its own, and does not see those of others. */
     Write withScopedKey(Write write) {
-        TokenScope scope = nodeClient.scope();
+        TokenScope scope = nodeClient.node().scope();
         String key = write.transaction().idempotencyKey();
         return scope == null || key == null ? write : write.with(write.transaction().withKey(scope.keyOf(key)));
     }

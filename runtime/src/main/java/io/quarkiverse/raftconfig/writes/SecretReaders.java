@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.writes;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +20,6 @@ import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -161,8 +159,7 @@ record SecretReaders(Node node, WriteValidator validator) {
         return propertyResult == null || (propertyResult.usage().isUsed() && propertyResult.usage().shadowedBy() == null);
     }
 
-    /** A follower knows none. */
     private SortedMap<ApplicationBuild, BuildConstraints> buildConstraints() {
-        return node instanceof MemberNode member ? member.buildConstraints() : Collections.emptySortedMap();
+        return node.knownApplications().buildConstraints();
     }
 }

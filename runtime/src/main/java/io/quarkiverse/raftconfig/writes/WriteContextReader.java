@@ -1,10 +1,8 @@
 package io.quarkiverse.raftconfig.writes;
 
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -48,6 +46,6 @@ record WriteContextReader(RetryingNodeClient nodeClient, SecretEncryption encryp
 
     private WriteContext contextOf(PublishedState state) {
         return new WriteContext(state, encryption, nodeClient.node().clocks(),
-                nodeClient.node() instanceof MemberNode member ? member.buildConstraints().keySet() : Set.of());
+                nodeClient.node().knownApplications().buildConstraints().keySet());
     }
 }

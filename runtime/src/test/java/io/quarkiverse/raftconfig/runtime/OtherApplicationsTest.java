@@ -34,7 +34,6 @@ import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.it.Ports;
@@ -108,7 +107,7 @@ class OtherApplicationsTest {
     @Test
     void aMemberCountsTheFollowersThatUseOldValues() {
         // given a follower behind another one, and no other build on the member before
-        assertThat(((MemberNode) member.node()).knowsOtherBuilds()).isFalse();
+        assertThat(member.node().knownApplications().hasOtherBuilds()).isFalse();
         int port = Ports.free();
         EmbeddedNode near = follow(memberPort, Map.of("peer.secret", SECRET, "followers.host", "127.0.0.1", "followers.port",
                 String.valueOf(port)));
@@ -119,7 +118,7 @@ class OtherApplicationsTest {
         ((FollowerNode) far.node()).reportCondition(BuildInstances.one("far", 0, Set.of("a", "b"), List.of()));
         await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(member.node().followers().outdated())
                 .isEqualTo(new OutdatedInstances(2, new TreeMap<>(Map.of("a", 2L, "b", 1L)))));
-        await().atMost(ONE_MINUTE).until(((MemberNode) member.node())::knowsOtherBuilds);
+        await().atMost(ONE_MINUTE).until(member.node().knownApplications()::hasOtherBuilds);
 
         // when one has the new value and the other stops, then none is left
         ((FollowerNode) near.node()).reportCondition(BuildInstances.one("near", 0, Set.of(), List.of()));

@@ -48,7 +48,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * An application may be faulty or compromised. So it may delay or reject only a limited number of writes. Writes of its own
  * names, {@code %application.x}, have no limit, and wait longer for it. So do writes of secrets. Thread-safe.
  */
-public final class RunningApplications {
+public final class RunningApplications implements KnownApplications {
     /** For this time after a build has missed a timeout, it is only asked about its own names and about secrets. */
     private static final long SILENT_MILLIS = 30_000;
     /** Larger writes are not checked: they would have to be sent to every application. */
@@ -165,6 +165,7 @@ public final class RunningApplications {
     }
 
     /** By build, what its instances on all nodes have announced. */
+    @Override
     public SortedMap<ApplicationBuild, BuildConstraints> buildConstraints() {
         return buildConstraints;
     }
@@ -193,13 +194,7 @@ public final class RunningApplications {
                 : below.ask(request, timeoutMillis);
     }
 
-    /**
-     * Asks one running instance of each build that may read a name of the write. Never fails.
-     *
-     * @param checkRequest only called if there may be such a build
-     * @param isForFollower whether a follower writes: then the application on this node is asked too, and violations show only
-     *        which application rejects the value
-     */
+    @Override
     public CompletionStage<CombinedCheckResults> check(Supplier<CheckRequest> checkRequest, boolean isForFollower,
             boolean isDryRun,
             long timeoutMillis) {
@@ -311,7 +306,7 @@ public final class RunningApplications {
         }
     }
 
-    /** Whether an application with another name than the one on this node has {@code profile}. */
+    @Override
     public boolean isProfileOfAnother(String profile) {
         String here = ownBuild().application();
         for (ApplicationBuild build : announced().listing(profile)) {
@@ -344,6 +339,11 @@ public final class RunningApplications {
     private ApplicationBuild ownBuild() {
         QueryableApplication here = own;
         return here == null ? ApplicationBuild.UNKNOWN : here.build();
+    }
+
+    @Override
+    public boolean hasOtherBuilds() {
+        return builds().size() > 1;
     }
 
     public SortedSet<ApplicationBuild> builds() {

@@ -4,22 +4,17 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Position;
@@ -35,14 +30,16 @@ public interface MemberNode extends Node {
     }
 
     @Override
+    default @Nullable TokenScope scope() {
+        return null;
+    }
+
+    @Override
     MemberStatus status();
 
-    /** Whether {@link #logMillis} is that of the cluster. After its start, a member first has to learn it from others. */
-    boolean knowsLogTime();
-
     /**
-     * How often this node has continued the log's time as the first one after a stop of all nodes. The time in between is
-     * missing in {@link #logMillis}.
+     * How often all nodes were stopped and this node was the first to continue the log's time. {@link #logMillis} does not
+     * count the time during such a stop.
      */
     int stops();
 
@@ -55,40 +52,11 @@ public interface MemberNode extends Node {
      */
     <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request);
 
-    /**
-     * Asks each other application whether it can use new values: one running instance of each build. Takes no time if there is
-     * none.
-     *
-     * @param checkRequest only called if there may be such an application
-     * @return completes within {@code timeoutMillis}; never fails
-     */
-    CompletionStage<CombinedCheckResults> check(Supplier<CheckRequest> checkRequest, boolean isDryRun, long timeoutMillis);
-
-    /** As {@link #check}, for a follower: asks the application on this node too, and shows less of the reasons. */
-    CompletionStage<CombinedCheckResults> checkForFollower(Supplier<CheckRequest> checkRequest, boolean isDryRun,
-            long timeoutMillis);
-
     /** The applications on all members and followers. */
     RunningApplications applications();
 
-    /** By build, what its running instances have announced. */
-    SortedMap<ApplicationBuild, BuildConstraints> buildConstraints();
-
-    /** Whether another application, or another version of this one, is known to run. */
-    boolean knowsOtherBuilds();
-
     /** Lets instances on all nodes try values before they are written. This member coordinates the trial. */
     CoordinatedTrial startTrial(CoordinatedTrial.Values values);
-
-    /**
-     * Why the last trial of a proposal has failed, if this node has learned it since its start; else null.
-     *
-     * @param proposal its revision
-     */
-    CoordinatedTrial.@Nullable Failure failedTrial(long proposal);
-
-    /** Whether this node has seen, since its start, the trial that led to {@code revision}. */
-    boolean wasTried(Revision revision);
 
     /**
      * Asks the application on another node.

@@ -3,12 +3,16 @@ package io.quarkiverse.raftconfig.cluster.node;
 import java.time.Instant;
 import java.util.concurrent.CompletionStage;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.KnownApplications;
 import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
+import io.quarkiverse.raftconfig.cluster.node.trial.PastTrials;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
@@ -16,6 +20,7 @@ import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 
 /**
  * What the node of this process does in both roles. It is a {@link MemberNode} or a {@code FollowerNode}, which add what only
@@ -62,6 +67,10 @@ public interface Node {
     /** Whether this node follows the cluster, and is not a member. That never changes while it runs. */
     boolean isFollower();
 
+    /** Which properties this node gets, if it follows with a token for one application; null if it gets all. */
+    @Nullable
+    TokenScope scope();
+
     /** The state as applied: one volatile read. */
     PublishedState state();
 
@@ -71,10 +80,13 @@ public interface Node {
      */
     long logMillis();
 
+    /** Whether {@link #logMillis} is that of the cluster. A member learns it after its start; a follower only estimates it. */
+    boolean knowsLogTime();
+
     /** Milliseconds since 1970, by a clock that may be wrong. */
     long wallClockMillis();
 
-    /** As far as this node knows them. */
+    /** The wall clock and the log's time, as far as this node knows them. */
     default Clocks clocks() {
         return new Clocks(Instant.ofEpochMilli(wallClockMillis()), logMillis());
     }
@@ -84,10 +96,14 @@ public interface Node {
 
     TimeLimits limits();
 
-    /** As of the last change: one volatile read. */
+    /** The status after the last change. */
     NodeStatus status();
 
-    /** Those of this node only. */
+    KnownApplications knownApplications();
+
+    PastTrials pastTrials();
+
+    /** The followers of this node, without those of other members. */
     ConnectedFollowers followers();
 
     /** As {@link ConnectedFollowers#await}, for the followers of all members that can be reached. */

@@ -9,21 +9,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-import org.jspecify.annotations.Nullable;
-
-import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.KnownApplications;
 import io.quarkiverse.raftconfig.cluster.ask.MemberMessenger;
 import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
 import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrameCodec;
@@ -34,6 +28,7 @@ import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.node.trial.DownstreamNodes;
+import io.quarkiverse.raftconfig.cluster.node.trial.PastTrials;
 import io.quarkiverse.raftconfig.cluster.node.trial.TrialParticipantHost;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
@@ -292,8 +287,8 @@ public final class RaftNode implements MemberNode {
     }
 
     @Override
-    public boolean knowsOtherBuilds() {
-        return applications.builds().size() > 1;
+    public KnownApplications knownApplications() {
+        return applications;
     }
 
     @Override
@@ -319,36 +314,14 @@ public final class RaftNode implements MemberNode {
     }
 
     @Override
-    public SortedMap<ApplicationBuild, BuildConstraints> buildConstraints() {
-        return applications.buildConstraints();
-    }
-
-    @Override
     public CoordinatedTrial startTrial(CoordinatedTrial.Values values) {
         return new CoordinatedTrial(loop, participant, below, ThreadLocalRandom.current().nextLong(), applications::builds,
                 values);
     }
 
     @Override
-    public CoordinatedTrial.@Nullable Failure failedTrial(long proposal) {
-        return participant.failureOf(proposal);
-    }
-
-    @Override
-    public boolean wasTried(Revision revision) {
-        return participant.wasTried(revision);
-    }
-
-    @Override
-    public CompletionStage<CombinedCheckResults> check(Supplier<CheckRequest> checkRequest, boolean isDryRun,
-            long timeoutMillis) {
-        return applications.check(checkRequest, false, isDryRun, timeoutMillis);
-    }
-
-    @Override
-    public CompletionStage<CombinedCheckResults> checkForFollower(Supplier<CheckRequest> checkRequest, boolean isDryRun,
-            long timeoutMillis) {
-        return applications.check(checkRequest, true, isDryRun, timeoutMillis);
+    public PastTrials pastTrials() {
+        return participant;
     }
 
     /** @param own the followers of this member only */

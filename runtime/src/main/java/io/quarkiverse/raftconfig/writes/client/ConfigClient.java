@@ -194,7 +194,7 @@ public final class ConfigClient {
 
     /** As {@link RetryingNodeClient#scope}. */
     public @Nullable TokenScope scope() {
-        return nodeClient.scope();
+        return nodeClient.node().scope();
     }
 
     /** The cluster of this node; empty until it belongs to one. On a follower it changes if the cluster is replaced. */

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -18,11 +17,8 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.ask.KnownApplications;
 import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
@@ -138,30 +134,18 @@ public final class InMemoryNode extends UnusedNode {
     }
 
     @Override
-    public CompletionStage<CombinedCheckResults> check(Supplier<CheckRequest> checkRequest, boolean isDryRun,
-            long timeoutMillis) {
-        return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
-    }
-
-    @Override
-    public SortedMap<ApplicationBuild, BuildConstraints> buildConstraints() {
-        return new TreeMap<>();
-    }
-
-    @Override
-    public boolean knowsOtherBuilds() {
-        return true;
+    public KnownApplications knownApplications() {
+        return new KnownApplications() {
+            @Override
+            public boolean hasOtherBuilds() {
+                return true;
+            }
+        };
     }
 
     @Override
     public RunningApplications applications() {
         throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletionStage<CombinedCheckResults> checkForFollower(Supplier<CheckRequest> checkRequest, boolean isDryRun,
-            long timeoutMillis) {
-        return check(checkRequest, isDryRun, timeoutMillis);
     }
 
     @Override

@@ -86,7 +86,7 @@ final class TeamStore {
         cluster.network().heal();
         Stream.of(ORDERS, BILLING, STORE).filter(it -> !cluster.running().contains(it)).forEach(this::start);
         cluster.awaitLeader();
-        cluster.await(() -> cluster.node(STORE).buildConstraints().size() == 3);
+        cluster.await(() -> cluster.node(STORE).applications().buildConstraints().size() == 3);
     }
 
     private void start(NodeId id) {

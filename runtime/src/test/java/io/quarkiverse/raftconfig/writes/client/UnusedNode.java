@@ -5,9 +5,6 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-import org.jspecify.annotations.Nullable;
-
-import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
 import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
@@ -16,6 +13,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
+import io.quarkiverse.raftconfig.cluster.node.trial.PastTrials;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
@@ -110,13 +108,8 @@ abstract class UnusedNode implements MemberNode {
     }
 
     @Override
-    public CoordinatedTrial.@Nullable Failure failedTrial(long proposal) {
-        return null;
-    }
-
-    @Override
-    public boolean wasTried(Revision revision) {
-        throw new UnsupportedOperationException();
+    public PastTrials pastTrials() {
+        return PastTrials.NONE;
     }
 
     @Override

@@ -118,7 +118,7 @@ class SchemaApiTest {
 
         // when a follower wants to write them, then the application rejects those that it reads and can't use
         await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(((RaftNode) node)
-                .checkForFollower(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, changes), true, 60_000)
+                .knownApplications().check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, changes), true, true, 60_000)
                 .toCompletableFuture().get())
                 .satisfies(checked -> assertThat(checked.unchecked()).isEmpty())
                 .satisfies(checked -> assertThat(checked.violations()).extracting(CodedViolation::name)

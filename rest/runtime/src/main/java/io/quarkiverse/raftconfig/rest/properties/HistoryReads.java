@@ -19,7 +19,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
@@ -181,7 +180,7 @@ public final class HistoryReads {
             call.memory().add(entry.memoryBytes());
             list.add(each.apply(entry));
             // Not a field of the revision, which is the same on all nodes.
-            if (node instanceof MemberNode member && member.wasTried(entry.revision)) {
+            if (node.pastTrials().wasTried(entry.revision)) {
                 view.withArray("tried").add(entry.revision.revision());
             }
             bytes += entry.proposal == null ? 0 : entry.proposal.names().stream().mapToLong(String::length).sum();

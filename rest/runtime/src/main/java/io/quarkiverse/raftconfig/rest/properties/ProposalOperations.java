@@ -17,7 +17,6 @@ import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -100,7 +99,7 @@ public final class ProposalOperations {
     }
 
     private ObjectNode withFailedTrial(ObjectNode view, long proposal) {
-        CoordinatedTrial.Failure failed = node instanceof MemberNode member ? member.failedTrial(proposal) : null;
+        CoordinatedTrial.Failure failed = node.pastTrials().failureOf(proposal);
         if (failed != null) {
             view.putObject("failedTrial").put("at", failed.at().toString()).put("reason", failed.reason());
         }

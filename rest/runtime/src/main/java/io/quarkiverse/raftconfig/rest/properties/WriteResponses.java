@@ -77,7 +77,7 @@ public final class WriteResponses {
         this.names = validator.names();
         this.overrideResolver = usageReporter.overrideResolver();
         this.effects = new EffectViews(usageReporter, validator.values(), build,
-                () -> node instanceof MemberNode member ? member.buildConstraints() : Collections.emptySortedMap(),
+                node.knownApplications()::buildConstraints,
                 new ReplacedValueViews(node, usageReporter, build, showsDeployed));
         this.overridden = new OverriddenSharedValues(node, names);
         this.build = build;

@@ -11,8 +11,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
@@ -30,7 +28,6 @@ import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
@@ -55,11 +52,6 @@ public final class RetryingNodeClient {
 
     public Node node() {
         return node;
-    }
-
-    /** What this node gets, if it follows with a token for one application; otherwise null. */
-    public @Nullable TokenScope scope() {
-        return node instanceof FollowerNode follower ? follower.scope() : null;
     }
 
     public CallingThread thread() {
@@ -101,13 +93,8 @@ public final class RetryingNodeClient {
      */
     public CompletableFuture<CombinedCheckResults> askingOthers(Supplier<CheckRequest> checkRequest, boolean isForFollower,
             boolean isDryRun, Deadline deadline) {
-        if (!(node instanceof MemberNode member)) {
-            // The member that gets the write of this follower asks them.
-            return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
-        }
-        CompletableFuture<CombinedCheckResults> answer = (isForFollower
-                ? member.checkForFollower(checkRequest, isDryRun, deadline.leftMillis())
-                : member.check(checkRequest, isDryRun, deadline.leftMillis())).toCompletableFuture();
+        CompletableFuture<CombinedCheckResults> answer = node.knownApplications()
+                .check(checkRequest, isForFollower, isDryRun, deadline.leftMillis()).toCompletableFuture();
         return (answer.isDone() ? answer : answer.thenApplyAsync(Function.identity(), thread.others()))
                 .thenApply(checkResults -> {
                     if (!checkResults.violations().isEmpty()) {

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
+import io.quarkiverse.raftconfig.cluster.ask.KnownApplications;
 import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
 import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
@@ -35,6 +36,7 @@ import io.quarkiverse.raftconfig.cluster.node.host.ListenerNotifier;
 import io.quarkiverse.raftconfig.cluster.node.host.RequestDeadlines;
 import io.quarkiverse.raftconfig.cluster.node.host.ReschedulableTimer;
 import io.quarkiverse.raftconfig.cluster.node.host.StateAwaiter;
+import io.quarkiverse.raftconfig.cluster.node.trial.PastTrials;
 import io.quarkiverse.raftconfig.cluster.node.trial.TrialParticipantHost;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
@@ -443,9 +445,19 @@ public final class FollowerNode implements Node {
                 });
     }
 
-    /** What this node gets, if it follows with a token for one application; otherwise null. */
+    @Override
     public @Nullable TokenScope scope() {
         return scope;
+    }
+
+    @Override
+    public KnownApplications knownApplications() {
+        return KnownApplications.NONE;
+    }
+
+    @Override
+    public PastTrials pastTrials() {
+        return PastTrials.NONE;
     }
 
     @Override
@@ -466,6 +478,11 @@ public final class FollowerNode implements Node {
     @Override
     public long logMillis() {
         return Math.max(loop.wallClockMillis(), state().timeMillis());
+    }
+
+    @Override
+    public boolean knowsLogTime() {
+        return false;
     }
 
     @Override

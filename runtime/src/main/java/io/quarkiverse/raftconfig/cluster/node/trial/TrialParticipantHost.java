@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.cluster.trial.TrialParticipant;
 /**
  * Carries out what {@link TrialParticipant} decides: lets the local application try values and check its health. Thread-safe.
  */
-public final class TrialParticipantHost {
+public final class TrialParticipantHost implements PastTrials {
     private static final long TICK_MILLIS = 1_000;
     /** The stored value may arrive later than the end of its trial. */
     private static final long WRITTEN_MILLIS = 5_000;
@@ -83,10 +83,12 @@ public final class TrialParticipantHost {
         return participant == null ? TrialTally.NOBODY : participant.tally(loop.nowMillis(), trial);
     }
 
+    @Override
     public synchronized CoordinatedTrial.@Nullable Failure failureOf(long proposal) {
         return trialLog.failureOf(proposal);
     }
 
+    @Override
     public synchronized boolean wasTried(Revision revision) {
         return trialLog.wasTried(revision);
     }
