@@ -1,14 +1,5 @@
 package io.quarkiverse.raftconfig.writes;
 
-import static io.quarkiverse.raftconfig.writes.WriteRule.CHECKED;
-import static io.quarkiverse.raftconfig.writes.WriteRule.NEXT_START;
-import static io.quarkiverse.raftconfig.writes.WriteRule.OTHER_APPLICATIONS;
-import static io.quarkiverse.raftconfig.writes.WriteRule.PLANNABLE;
-import static io.quarkiverse.raftconfig.writes.WriteRule.READABLE_SECRETS;
-import static io.quarkiverse.raftconfig.writes.WriteRule.SIZE;
-import static io.quarkiverse.raftconfig.writes.WriteRule.TIMES;
-import static io.quarkiverse.raftconfig.writes.WriteRule.TYPES;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +22,11 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Makes the changes of a proposal, and removes it. */
 public final class ApprovalWrite extends WriteKind {
-    static final WritePolicy POLICY = WritePolicy.of(TIMES, SIZE, TYPES, PLANNABLE, NEXT_START, OTHER_APPLICATIONS,
-            READABLE_SECRETS, CHECKED);
-
     private final long proposalRevision;
 
     /** @param proposalRevision at which the proposal was made */
     public ApprovalWrite(long proposalRevision) {
-        super(POLICY);
+        super(WritePolicy.APPROVE);
         this.proposalRevision = proposalRevision;
     }
 

@@ -1,10 +1,5 @@
 package io.quarkiverse.raftconfig.writes;
 
-import static io.quarkiverse.raftconfig.writes.WriteRule.NEW_VALUES;
-import static io.quarkiverse.raftconfig.writes.WriteRule.NEXT_START;
-import static io.quarkiverse.raftconfig.writes.WriteRule.OTHER_APPLICATIONS;
-import static io.quarkiverse.raftconfig.writes.WriteRule.SIZE;
-
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -14,7 +9,7 @@ final class BeginPlanWrite extends ListedChangesWrite {
     static final WriteKind KIND = new BeginPlanWrite();
 
     private BeginPlanWrite() {
-        super(WritePolicy.of(SIZE, NEW_VALUES, NEXT_START, OTHER_APPLICATIONS));
+        super(WritePolicy.BEGIN);
     }
 
     /** It stores the present value for the planned end. That value is not new, so it needs no check. */

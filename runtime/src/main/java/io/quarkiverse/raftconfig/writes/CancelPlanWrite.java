@@ -1,8 +1,5 @@
 package io.quarkiverse.raftconfig.writes;
 
-import static io.quarkiverse.raftconfig.writes.WriteRule.APPROVAL;
-import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
-
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,13 +15,11 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /** Cancels what is planned for one property. */
 public final class CancelPlanWrite extends WriteKind {
-    static final WritePolicy POLICY = WritePolicy.of(APPROVAL, PROPOSABLE);
-
     private final String name;
 
     /** @param name of the property */
     public CancelPlanWrite(String name) {
-        super(POLICY);
+        super(WritePolicy.CANCEL);
         this.name = name;
     }
 

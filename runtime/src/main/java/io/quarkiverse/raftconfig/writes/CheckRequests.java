@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.writes;
 
+import java.util.Objects;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -33,7 +34,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
-/** {@link WriteRule#OTHER_APPLICATIONS}: turns a write into the request that {@code cluster.ask} brings to them. */
+/** Turns a write into the request that {@code cluster.ask} sends to the other applications. */
 final class CheckRequests {
     private static final Pattern URL = Pattern.compile(".*\\.(url|uri|endpoint|connection-string)(\\[\\d+])?");
 
@@ -62,7 +63,7 @@ final class CheckRequests {
         List<Change> changes = Stream.concat((comparesFail ? transaction.otherwise() : transaction.changes()).stream(),
                 write.internal().stream().filter(it -> Plans.isPlan(it.name()))).toList();
         List<Change> otherwise = comparesFail ? transaction.changes() : transaction.otherwise();
-        // Of a plan, only the name matters.
+        // The applications get only the name of a plan, not its value.
         SortedSet<String> hidden = Stream.concat(changes.stream(), otherwise.stream()).map(Change::name)
                 .filter(name -> InternalNames.contain(name) || (isSecret.test(name) && !isCheckedUrl(name, write, context)))
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -126,26 +127,23 @@ final class CheckRequests {
                 && !outcome.succeeded();
     }
 
-    /** The other applications make the checks that the {@link WritePolicy} requires of this one. */
+    /** That of the policy, with two exceptions for an undo. The undo of a follower arrives as a change. */
     private static CheckRequest.Topic topic(Write write, WriteContext context) {
-        if (write.kind() instanceof RollbackWrite || UndoWrite.restoresState(write, context)) {
+        if (UndoWrite.restoresState(write, context)) {
             return CheckRequest.Topic.TYPES;
-        } else if (write.origin() == Write.Origin.FOLLOWER) {
-            return UndoWrite.isUndoOrRollback(write, context) ? CheckRequest.Topic.NEXT_START : CheckRequest.Topic.NEW_VALUES;
-        } else if (write.kind().hasNewValues()) {
-            return CheckRequest.Topic.NEW_VALUES;
         }
-        return write.requires(WriteRule.NEXT_START) ? CheckRequest.Topic.NEXT_START : CheckRequest.Topic.TYPES;
+        boolean isUndoOfFollower = write.origin() == Write.Origin.FOLLOWER && UndoWrite.isUndo(write, context);
+        return Objects.requireNonNull((isUndoOfFollower ? WritePolicy.UNDO : write.kind().policy()).topic());
     }
 
-    /** Whether the application gets the value of this secret without its passwords, to check the rest. */
+    /** Whether this secret is a URL that the application gets without its passwords, so that it can check the rest. */
     private static boolean isCheckedUrl(String name, Write write, WriteContext context) {
         NameRules names = context.encryption().names();
         return URL.matcher(name).matches() && names.needsOpening(name) && !names.isSecret(name)
                 && !write.is(Write.Option.SECRET);
     }
 
-    /** A shared name may be the secret of an application without flags. */
+    /** Only for the name of one application: a shared name may be the secret of an application that has no flags. */
     private static boolean isOwnAndNoFlag(String name, String value) {
         String profile = FeatureFlags.isName(name) ? ParsedName.of(name).profile() : null;
         return profile != null && PropertyName.canNameApplication(profile) && !value.isEmpty() && !FeatureFlags.isValue(value)

@@ -6,6 +6,6 @@ final class EndPlanWrite extends ListedChangesWrite {
 
     private EndPlanWrite() {
         // No rules: a temporary value must end, even if the earlier value is not allowed any more.
-        super(WritePolicy.of());
+        super(WritePolicy.NO_RULES);
     }
 }

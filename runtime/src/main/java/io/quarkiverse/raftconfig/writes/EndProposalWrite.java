@@ -7,13 +7,11 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 
 /** Rejects or withdraws a proposal. No property changes, so it has no rules. */
 public final class EndProposalWrite extends WriteKind {
-    static final WritePolicy POLICY = WritePolicy.of();
-
     private final long proposalRevision;
 
     /** @param proposalRevision at which the proposal was made */
     public EndProposalWrite(long proposalRevision) {
-        super(POLICY);
+        super(WritePolicy.NO_RULES);
         this.proposalRevision = proposalRevision;
     }
 

@@ -13,13 +13,13 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 import io.smallrye.mutiny.Uni;
 
-/** {@link WriteRule#OTHER_APPLICATIONS}: asks the other applications of the cluster whether they can use the new values. */
+/** Asks the other applications of the cluster whether they can use the new values, and could still start (ADR 0091). */
 record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator validator, RuleStages rules) {
 
     /** Asks them, and checks the rules that need their check results. */
     <R> CompletableFuture<R> ask(PendingWrite pending, WriteContext context, Pipeline<R> next) {
         Write write = pending.write;
-        if (!write.requires(WriteRule.OTHER_APPLICATIONS)) {
+        if (write.kind().policy().topic() == null) {
             return next.run(pending, context);
         }
         return checkResults(write, context, pending.deadline).thenAccept(checkResults -> {
@@ -40,13 +40,13 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
      */
     boolean needCurrentState(Write write, WriteContext local) {
         Transaction transaction = write.transaction();
-        return !transaction.compares().isEmpty() && write.requires(WriteRule.OTHER_APPLICATIONS)
+        return !transaction.compares().isEmpty() && write.kind().policy().topic() != null
                 && nodeClient.node().knownApplications().hasOtherBuilds()
-                && (UndoWrite.isUndoOrRollback(write, local) || !transaction.otherwise().isEmpty()
+                && (UndoWrite.isUndo(write, local) || !transaction.otherwise().isEmpty()
                         || CheckRequests.comparesFail(transaction, local));
     }
 
-    /** What {@link WriteRule#OTHER_APPLICATIONS} and {@link WriteRule#KNOWN_NAMES} would find. */
+    /** What the other applications and {@link WriteRule#KNOWN_NAMES} would reject. */
     Uni<List<CodedViolation>> problems(Write write, WriteContext context) {
         return Uni.createFrom()
                 .completionStage(

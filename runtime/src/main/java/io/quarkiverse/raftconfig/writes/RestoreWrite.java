@@ -1,8 +1,5 @@
 package io.quarkiverse.raftconfig.writes;
 
-import static io.quarkiverse.raftconfig.writes.WriteRule.SIZE;
-import static io.quarkiverse.raftconfig.writes.WriteRule.TYPES;
-
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,12 +13,10 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Restores a backup into an empty cluster. It has no single command: {@link BackupRestorer} sends it in parts. */
 public final class RestoreWrite extends WriteKind {
-    static final WritePolicy POLICY = WritePolicy.of(SIZE, TYPES);
-
     private final Backup backup;
 
     public RestoreWrite(Backup backup) {
-        super(POLICY);
+        super(WritePolicy.RESTORE);
         this.backup = backup;
     }
 

@@ -1,8 +1,5 @@
 package io.quarkiverse.raftconfig.writes;
 
-import static io.quarkiverse.raftconfig.writes.WriteRule.APPROVAL;
-import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,12 +17,10 @@ import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /** Removes an application: its properties, plans, proposals, tokens and webhooks. Its history stays. */
 public final class RetirementWrite extends WriteKind {
-    static final WritePolicy POLICY = WritePolicy.of(APPROVAL, PROPOSABLE);
-
     private final String application;
 
     public RetirementWrite(String application) {
-        super(POLICY);
+        super(WritePolicy.RETIRE);
         this.application = application;
     }
 

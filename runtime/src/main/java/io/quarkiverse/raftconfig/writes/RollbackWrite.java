@@ -1,15 +1,5 @@
 package io.quarkiverse.raftconfig.writes;
 
-import static io.quarkiverse.raftconfig.writes.WriteRule.APPROVAL;
-import static io.quarkiverse.raftconfig.writes.WriteRule.CHECKED;
-import static io.quarkiverse.raftconfig.writes.WriteRule.IF_MATCH;
-import static io.quarkiverse.raftconfig.writes.WriteRule.OTHER_APPLICATIONS;
-import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
-import static io.quarkiverse.raftconfig.writes.WriteRule.READABLE_SECRETS;
-import static io.quarkiverse.raftconfig.writes.WriteRule.RIGHTS;
-import static io.quarkiverse.raftconfig.writes.WriteRule.SIZE;
-import static io.quarkiverse.raftconfig.writes.WriteRule.TYPES;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -47,15 +37,12 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Returns the properties below a prefix, and their plans, to an earlier revision. */
 public final class RollbackWrite extends WriteKind {
-    static final WritePolicy POLICY = WritePolicy.of(SIZE, TYPES, IF_MATCH, RIGHTS, APPROVAL, PROPOSABLE, OTHER_APPLICATIONS,
-            READABLE_SECRETS, CHECKED);
-
     private final long toRevision;
     private final String prefix;
 
     /** @param prefix the beginning of the names; empty for all */
     public RollbackWrite(long toRevision, String prefix) {
-        super(POLICY);
+        super(WritePolicy.ROLLBACK);
         this.toRevision = toRevision;
         this.prefix = prefix;
     }

@@ -66,8 +66,6 @@ final class RuleChecks {
             case REMOVALS -> passing(write, () -> checkRemovals(write));
             case PLANNABLE -> passing(write, () -> checkPlannable(write, context));
             case NEXT_START -> passing(write, () -> nextStart.check(write, context));
-            // It needs the network, so it is a step of the Writer.
-            case OTHER_APPLICATIONS -> write;
             case OVERRIDES -> passing(write, () -> DriftSearch.checkOverrides(write, checkResults));
             case KNOWN_NAMES -> passing(write, usage::checkKnown);
             case USED_NAMES -> passing(write, usage::checkUsed);
@@ -91,7 +89,7 @@ final class RuleChecks {
             case NEXT_START -> nextStart.mayReject(write);
             case TIMES, KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NAMES, TYPES, NEW_VALUES,
                     RIGHTS,
-                    DRIFT, REMOVALS, OTHER_APPLICATIONS, OVERRIDES, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS, CHECKED,
+                    DRIFT, REMOVALS, OVERRIDES, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS, CHECKED,
                     TRIABLE ->
                 false;
         });

@@ -1,20 +1,5 @@
 package io.quarkiverse.raftconfig.writes;
 
-import static io.quarkiverse.raftconfig.writes.WriteRule.APPROVAL;
-import static io.quarkiverse.raftconfig.writes.WriteRule.CHECKED;
-import static io.quarkiverse.raftconfig.writes.WriteRule.CONDITIONS;
-import static io.quarkiverse.raftconfig.writes.WriteRule.IF_MATCH;
-import static io.quarkiverse.raftconfig.writes.WriteRule.KEY;
-import static io.quarkiverse.raftconfig.writes.WriteRule.NEXT_START;
-import static io.quarkiverse.raftconfig.writes.WriteRule.OTHER_APPLICATIONS;
-import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
-import static io.quarkiverse.raftconfig.writes.WriteRule.READABLE_SECRETS;
-import static io.quarkiverse.raftconfig.writes.WriteRule.REQUIRED_TRIAL;
-import static io.quarkiverse.raftconfig.writes.WriteRule.REVEALABLE;
-import static io.quarkiverse.raftconfig.writes.WriteRule.SIZE;
-import static io.quarkiverse.raftconfig.writes.WriteRule.TRIABLE;
-import static io.quarkiverse.raftconfig.writes.WriteRule.TYPES;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,9 +27,7 @@ final class UndoWrite extends ListedChangesWrite {
     static final WriteKind KIND = new UndoWrite();
 
     private UndoWrite() {
-        // TYPES in place of NEW_VALUES: an earlier value may return although no mapping has its name.
-        super(WritePolicy.of(KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, REVEALABLE,
-                NEXT_START, OTHER_APPLICATIONS, READABLE_SECRETS, CHECKED, TRIABLE));
+        super(WritePolicy.UNDO);
     }
 
     /**
@@ -57,8 +40,8 @@ final class UndoWrite extends ListedChangesWrite {
     }
 
     /** Also true for the undo of a follower, which does not have this kind. */
-    static boolean isUndoOrRollback(Write write, WriteContext context) {
-        return write.kind() instanceof RollbackWrite || (mayBeUndo(write) && isUndo(write.transaction(), context.decrypted()));
+    static boolean isUndo(Write write, WriteContext context) {
+        return mayBeUndo(write) && isUndo(write.transaction(), context.decrypted());
     }
 
     /**

@@ -34,7 +34,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
     void checkKnown() {
         // A follower checks its own names itself, and a new build may write them before it is announced.
         boolean isExempt = write.origin() == Write.Origin.FOLLOWER
-                && (!checkResults.areComplete() || UndoWrite.isUndoOrRollback(write, context));
+                && (!checkResults.areComplete() || !write.kind().policy().hasNewValues() || UndoWrite.isUndo(write, context));
         if (!isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
             refuse(write.kind() instanceof ImportWrite ? withoutSameValues().toList() : write.changes(), name -> {
                 CodedReason unknown = checkResults.byBuild() == null ? null : whyUnknown(name);

@@ -63,11 +63,6 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
         validator.checkSizesOfImport(write.changes().stream());
     }
 
-    /** Whether its values come from the caller, so that other applications check their names too. */
-    boolean hasNewValues() {
-        return false;
-    }
-
     // Its command and result.
 
     /** Whether the write succeeds without a command. */

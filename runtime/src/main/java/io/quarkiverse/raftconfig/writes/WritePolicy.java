@@ -2,20 +2,27 @@ package io.quarkiverse.raftconfig.writes;
 
 import static io.quarkiverse.raftconfig.writes.WriteRule.APPROVAL;
 import static io.quarkiverse.raftconfig.writes.WriteRule.CHECKED;
+import static io.quarkiverse.raftconfig.writes.WriteRule.CONDITIONS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.DRIFT;
 import static io.quarkiverse.raftconfig.writes.WriteRule.IF_MATCH;
 import static io.quarkiverse.raftconfig.writes.WriteRule.KEY;
 import static io.quarkiverse.raftconfig.writes.WriteRule.KNOWN_NAMES;
 import static io.quarkiverse.raftconfig.writes.WriteRule.NAMES;
+import static io.quarkiverse.raftconfig.writes.WriteRule.NEW_VALUES;
 import static io.quarkiverse.raftconfig.writes.WriteRule.NEXT_START;
-import static io.quarkiverse.raftconfig.writes.WriteRule.OTHER_APPLICATIONS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.OVERRIDES;
+import static io.quarkiverse.raftconfig.writes.WriteRule.PLANNABLE;
 import static io.quarkiverse.raftconfig.writes.WriteRule.PROPOSABLE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.READABLE_SECRETS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.REMOVALS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.REQUIRED_TRIAL;
+import static io.quarkiverse.raftconfig.writes.WriteRule.RESERVED_NAMES;
 import static io.quarkiverse.raftconfig.writes.WriteRule.REVEALABLE;
 import static io.quarkiverse.raftconfig.writes.WriteRule.RIGHTS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.SIZE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.TIMES;
+import static io.quarkiverse.raftconfig.writes.WriteRule.TRIABLE;
+import static io.quarkiverse.raftconfig.writes.WriteRule.TYPES;
 import static io.quarkiverse.raftconfig.writes.WriteRule.USED_NAMES;
 
 import java.util.EnumSet;
@@ -23,25 +30,48 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest.Topic;
+
 /**
- * The rules of one {@link WriteKind}, for each origin. Their order is that of the errors that clients see.
- * {@code docs/contributing/architecture.md} has all policies in one table, and {@code WritePolicyTest} compares it with the
- * code.
- *
- * @param overHttp all rules of the kind
- * @param inProcess those that also hold for the Java API and for the leader
+ * The rules of each {@link WriteKind}, in the order in which they are checked, and what the other applications are asked about
+ * it. {@code docs/contributing/architecture.md} shows them as a table, and {@code WritePolicyTest} compares the two.
  */
-record WritePolicy(List<WriteRule> overHttp, List<WriteRule> inProcess) {
+@SuppressWarnings("ImmutableEnumChecker") // Its lists are unmodifiable.
+public enum WritePolicy {
+    CHANGE(Topic.NEW_VALUES, TIMES, KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NEW_VALUES,
+            CONDITIONS, REVEALABLE, PLANNABLE, NEXT_START, KNOWN_NAMES, READABLE_SECRETS, CHECKED, TRIABLE),
+    IMPORT(Topic.NEW_VALUES, REQUIRED_TRIAL, APPROVAL, RESERVED_NAMES, IF_MATCH, PROPOSABLE, SIZE, NEW_VALUES, CONDITIONS,
+            DRIFT, REMOVALS, NEXT_START, OVERRIDES, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS, CHECKED),
+    APPROVE(Topic.NEXT_START, TIMES, SIZE, TYPES, PLANNABLE, NEXT_START, READABLE_SECRETS, CHECKED),
+    BEGIN(Topic.NEXT_START, SIZE, NEW_VALUES, NEXT_START),
+    /** Has TYPES in place of NEW_VALUES, because an earlier value may return although no mapping has its name. */
+    UNDO(Topic.NEXT_START, KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, REVEALABLE,
+            NEXT_START, READABLE_SECRETS, CHECKED, TRIABLE),
+    ROLLBACK(Topic.TYPES, SIZE, TYPES, IF_MATCH, RIGHTS, APPROVAL, PROPOSABLE, READABLE_SECRETS, CHECKED),
+    RESTORE(null, SIZE, TYPES),
+    CANCEL(null, APPROVAL, PROPOSABLE),
+    RETIRE(null, APPROVAL, PROPOSABLE),
+    NO_RULES(null);
 
     /** The same for all kinds: a member can't tell a rollback that was sent as a transaction from any other transaction. */
-    private static final List<WriteRule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, OTHER_APPLICATIONS, KNOWN_NAMES,
-            CHECKED);
-    /** The application's own code may write what people may not. */
-    private static final Set<WriteRule> ONLY_OVER_HTTP = EnumSet.of(KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS,
-            REVEALABLE, DRIFT, REMOVALS, OVERRIDES, KNOWN_NAMES, USED_NAMES);
+    private static final List<WriteRule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, KNOWN_NAMES, CHECKED);
 
-    static WritePolicy of(WriteRule... rules) {
-        return new WritePolicy(List.of(rules), Stream.of(rules).filter(it -> !ONLY_OVER_HTTP.contains(it)).toList());
+    private final @Nullable Topic topic;
+    private final List<WriteRule> overHttp;
+    private final List<WriteRule> inProcess;
+
+    WritePolicy(@Nullable Topic topic, WriteRule... rules) {
+        this.topic = topic;
+        this.overHttp = List.of(rules);
+        this.inProcess = Stream.of(rules).filter(it -> !onlyOverHttp().contains(it)).toList();
+    }
+
+    /** The application's own code may write what people may not. */
+    private static Set<WriteRule> onlyOverHttp() {
+        return EnumSet.of(KEY, IF_MATCH, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS, REVEALABLE, DRIFT, REMOVALS, OVERRIDES,
+                KNOWN_NAMES, USED_NAMES);
     }
 
     List<WriteRule> rulesFor(Write.Origin origin) {
@@ -50,5 +80,16 @@ record WritePolicy(List<WriteRule> overHttp, List<WriteRule> inProcess) {
             case JAVA, LEADER -> inProcess;
             case FOLLOWER -> OF_FOLLOWERS;
         };
+    }
+
+    /** What the other applications check (ADR 0091); null if they are not asked. */
+    @Nullable
+    Topic topic() {
+        return topic;
+    }
+
+    /** Whether the values come from the caller, and not from the store. */
+    boolean hasNewValues() {
+        return topic == Topic.NEW_VALUES;
     }
 }

@@ -39,8 +39,6 @@ enum WriteRule {
     PLANNABLE(Stage.AFTER_READ),
     /** The application on this node could still start (ADR 0095). */
     NEXT_START(Stage.AFTER_READ),
-    /** The other applications can use the new values, and could still start (ADR 0091). */
-    OTHER_APPLICATIONS(Stage.AFTER_READ),
 
     /** It replaces no override in the deployment of another application, if its {@link ImportSafeguards} demand that. */
     OVERRIDES(Stage.AFTER_CHECK_RESULTS),

@@ -14,11 +14,12 @@ import org.junit.jupiter.api.Test;
 /** The table of rules in {@code docs/contributing/architecture.md} is that of the code. */
 class WritePolicyTest {
     private static final List<Column> COLUMNS = List.of(new Column("change", ChangeWrite.KIND.policy()),
-            new Column("import", ImportWrite.KIND.policy()), new Column("approval", ApprovalWrite.POLICY),
+            new Column("import", ImportWrite.KIND.policy()), new Column("approval", new ApprovalWrite(1).policy()),
             new Column("begin", BeginPlanWrite.KIND.policy()), new Column("undo", UndoWrite.KIND.policy()),
-            new Column("rollback", RollbackWrite.POLICY), new Column("restore", RestoreWrite.POLICY),
-            new Column("cancel", CancelPlanWrite.POLICY), new Column("retire", RetirementWrite.POLICY));
-    private static final List<WritePolicy> WITHOUT_COLUMN = List.of(EndPlanWrite.KIND.policy(), EndProposalWrite.POLICY);
+            new Column("rollback", new RollbackWrite(1, "").policy()), new Column("restore", WritePolicy.RESTORE),
+            new Column("cancel", new CancelPlanWrite("a").policy()), new Column("retire", new RetirementWrite("a").policy()));
+    private static final List<WritePolicy> WITHOUT_COLUMN = List.of(EndPlanWrite.KIND.policy(),
+            new EndProposalWrite(1).policy());
 
     private record Column(String title, WritePolicy policy) {
         String cell(WriteRule rule) {
@@ -41,6 +42,15 @@ class WritePolicyTest {
     }
 
     @Test
+    void theDocsShowWhatTheOtherApplicationsCheck() throws IOException {
+        String cells = COLUMNS.stream().map(column -> column.policy().topic())
+                .map(topic -> topic == null ? " " : " `" + topic + "` ").collect(Collectors.joining("|"));
+        assertThat(Files.readAllLines(Path.of("../docs/contributing/architecture.md")))
+                .filteredOn(it -> it.startsWith("| other applications |")).singleElement().asString()
+                .endsWith(" |" + cells + "| as its kind |");
+    }
+
+    @Test
     void theKindsWithoutAColumnHaveNoRules() {
         assertThat(kinds(WriteKind.class)).hasSize(COLUMNS.size() + WITHOUT_COLUMN.size());
         assertThat(WITHOUT_COLUMN).allSatisfy(policy -> assertThat(policy.rulesFor(Write.Origin.HTTP)).isEmpty());
@@ -56,9 +66,10 @@ class WritePolicyTest {
     /** Otherwise they would never be checked. */
     @Test
     void aKindWithRulesThatNeedVerdictsAsksTheOtherApplications() {
-        assertThat(COLUMNS).map(column -> column.policy().rulesFor(Write.Origin.HTTP))
-                .filteredOn(rules -> rules.stream().anyMatch(it -> it.stage() == WriteRule.Stage.AFTER_CHECK_RESULTS))
-                .isNotEmpty().allSatisfy(rules -> assertThat(rules).contains(WriteRule.OTHER_APPLICATIONS));
+        assertThat(WritePolicy.values())
+                .filteredOn(policy -> policy.rulesFor(Write.Origin.HTTP).stream()
+                        .anyMatch(it -> it.stage() == WriteRule.Stage.AFTER_CHECK_RESULTS))
+                .isNotEmpty().allSatisfy(policy -> assertThat(policy.topic()).isNotNull());
     }
 
     private static Stream<Class<?>> kinds(Class<?> type) {
