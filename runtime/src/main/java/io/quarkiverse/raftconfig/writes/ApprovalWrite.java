@@ -30,9 +30,21 @@ public final class ApprovalWrite extends WriteKind {
         this.proposalRevision = proposalRevision;
     }
 
-    /** The revision of the proposal that {@code write} approves; 0 if it is not an approval. */
-    static long proposalOf(Write write) {
-        return write.kind() instanceof ApprovalWrite approval ? approval.proposalRevision : 0;
+    @Override
+    long approvedProposal() {
+        return proposalRevision;
+    }
+
+    /** A proposal does not store which kind of write has made it. */
+    @Override
+    boolean mayBeRollback() {
+        return true;
+    }
+
+    /** The proposal may be that of an import. */
+    @Override
+    boolean mayRepeatValues() {
+        return true;
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.writes;
 
 import static io.quarkiverse.raftconfig.log.RaftConfigLog.AUDIT;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -30,12 +29,9 @@ public final class AuditLog {
     private AuditLog() {
     }
 
-    /**
-     * The same call, which also logs its result. It logs on the thread of the subscriber, never on the loop of the node. The
-     * route of a restore logs it as an operation of an administrator.
-     */
+    /** The same call, which also logs its result. It logs on the thread of the subscriber, never on the loop of the node. */
     static Uni<CompletedWrite> of(PendingWrite pending, Uni<CompletedWrite> call) {
-        return pending.asked.is(Write.Option.DRY_RUN) || pending.asked.kind() instanceof RestoreWrite ? call
+        return pending.asked.is(Write.Option.DRY_RUN) || !pending.asked.kind().isAudited() ? call
                 : call.onItemOrFailure().invoke((completed, failure) -> ended(pending, failure))
                         // A write continues if its caller cancels, so the cancellation must not reach the audit above.
                         .memoize().indefinitely();
@@ -55,14 +51,9 @@ public final class AuditLog {
         } else if (outcome instanceof Outcome.RolledBack done && !done.repeated() && done.changed()) {
             AUDIT.wrote(who(write.transaction().by()), what(write), done.revision());
         } else if (outcome instanceof Outcome.Applied applied && !applied.repeated()) {
-            List<Outcome.Result> changes = applied.results().stream().filter(it -> it.property() != null || it.existed())
-                    .toList();
-            if (write.kind() instanceof RetirementWrite && !write.is(Write.Option.PROPOSED)) {
-                AUDIT.wrote(who(write.transaction().by()), what(write), applied.revision());
-            } else if (!changes.isEmpty()) {
-                AUDIT.wrote(who(write.transaction().by()),
-                        PropertyName.shortened(changes, it -> what(it.name(), it.property() == null)),
-                        applied.revision());
+            String what = write.kind().describe(write, applied);
+            if (!what.isEmpty()) {
+                AUDIT.wrote(who(write.transaction().by()), what, applied.revision());
             }
         }
     }
@@ -118,6 +109,12 @@ public final class AuditLog {
 
     private static String what(Write write) {
         return write.kind().describe(write);
+    }
+
+    /** Leaves out the removals of absent properties. */
+    static String describeResults(Outcome.Applied outcome) {
+        return PropertyName.shortened(outcome.results().stream().filter(it -> it.property() != null || it.existed()).toList(),
+                it -> what(it.name(), it.property() == null));
     }
 
     static String describeChanges(Write write) {

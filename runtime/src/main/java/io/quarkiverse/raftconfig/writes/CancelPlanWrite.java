@@ -33,6 +33,12 @@ public final class CancelPlanWrite extends WriteKind {
         return write.changing(cancelled.changes());
     }
 
+    /** To cancel an end makes the present value permanent. To cancel a begin changes no value. */
+    @Override
+    boolean mayNeedApproval(Write write) {
+        return write.internal().stream().anyMatch(it -> Plans.isEnd(it.name()));
+    }
+
     @Override
     CompletedWrite result(Write write, Outcome outcome, WriteContext before, ClientVisibleState after) {
         return OutcomeDecoder.ofTransaction(write, (Outcome.Applied) outcome, before)

@@ -20,4 +20,14 @@ public final class ChangeWrite extends ListedChangesWrite {
     void checkSizes(Write write, WriteValidator validator) {
         validator.checkSizesOfTransaction(write);
     }
+
+    @Override
+    boolean mayBeUndo() {
+        return true;
+    }
+
+    @Override
+    boolean hasCheapResult(Write write) {
+        return write.schedule().isNow() && !write.is(Write.Option.NOT_SECRET);
+    }
 }

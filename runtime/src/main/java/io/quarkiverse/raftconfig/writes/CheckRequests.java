@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.writes;
 
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -43,7 +43,7 @@ final class CheckRequests {
 
     /** @param isSecret true for the names whose values an application gets only if it may read them as secrets */
     static CheckRequest of(Write write, WriteContext context, Predicate<String> isSecret) {
-        return of(topic(write, context), ApprovalWrite.proposalOf(write), write, context, isSecret);
+        return of(topic(write, context), write.kind().approvedProposal(), write, context, isSecret);
     }
 
     /** Asks only how they use the names, so that none rejects a value. */

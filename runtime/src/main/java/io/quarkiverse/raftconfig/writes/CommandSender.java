@@ -31,11 +31,10 @@ record CommandSender(RetryingNodeClient nodeClient, CommandEncoder encoder, Secr
                 : CompletableFuture.completedFuture(command);
         CompletableFuture<Outcome> applied = encrypted
                 .thenCompose(encoded -> nodeClient.proposingOnce(encoded, pending.deadline, pending::setCheckResults));
-        // The outcome arrives on the event loop. Only the result of a plain write is cheap enough to be computed there.
-        return applied.thenCompose(outcome -> write.isPlain() && !write.is(Write.Option.NOT_SECRET)
-                && outcome instanceof Outcome.Applied
-                        ? complete(pending, command, outcome, context)
-                        : applied.thenComposeAsync(same -> complete(pending, command, outcome, context), pending.others));
+        // The outcome arrives on the event loop.
+        return applied.thenCompose(outcome -> write.kind().hasCheapResult(write) && outcome instanceof Outcome.Applied
+                ? complete(pending, command, outcome, context)
+                : applied.thenComposeAsync(same -> complete(pending, command, outcome, context), pending.others));
     }
 
     private CompletableFuture<CompletedWrite> complete(PendingWrite pending, StampedCommand command, Outcome outcome,

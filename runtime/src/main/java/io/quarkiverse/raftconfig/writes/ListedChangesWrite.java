@@ -28,6 +28,11 @@ abstract sealed class ListedChangesWrite extends WriteKind
     }
 
     @Override
+    final boolean listsChanges() {
+        return true;
+    }
+
+    @Override
     final Write withChanges(Write write, WriteContext context) {
         return write;
     }

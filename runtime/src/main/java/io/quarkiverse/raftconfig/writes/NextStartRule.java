@@ -30,8 +30,8 @@ public record NextStartRule(ApplicationChecks values) {
 
     /** May block. */
     void check(Write write, WriteContext context) {
-        List<CodedViolation> problems = write.kind() instanceof UndoWrite && UndoWrite.restoresState(write, context) ? List.of()
-                : problems(write, context, true);
+        boolean isExempt = write.origin() != Write.Origin.FOLLOWER && UndoWrite.restoresState(write, context);
+        List<CodedViolation> problems = isExempt ? List.of() : problems(write, context, true);
         if (problems.isEmpty()) {
             return;
         }
@@ -42,7 +42,7 @@ public record NextStartRule(ApplicationChecks values) {
                         .distinct().toList());
     }
 
-    /** Also for a write that may prevent the start. May block. */
+    /** As {@link #check}, but returns the problems, and makes no exception for a rollback or an undo. May block. */
     List<CodedViolation> problems(Write write, WriteContext context) {
         return problems(write, context, false);
     }
@@ -57,11 +57,16 @@ public record NextStartRule(ApplicationChecks values) {
         boolean isTemporary = write.schedule().until() != null;
         DecryptedState state = context.decrypted();
         List<CodedViolation> problems = problems(changes, isTemporary, state);
-        return exemptsRollback && !problems.isEmpty() && write.kind() instanceof ApprovalWrite
-                && isProposedRollback(ApprovalWrite.proposalOf(write), changes, isTemporary, state) ? List.of() : problems;
+        long proposal = write.kind().approvedProposal();
+        return exemptsRollback && !problems.isEmpty() && proposal != 0
+                && isProposedRollback(proposal, changes, isTemporary, state) ? List.of() : problems;
     }
 
-    /** A proposal does not store its kind. If it broke this rule when it was made, it is a rollback: others were rejected. */
+    /**
+     * A proposal does not store its kind. If it broke this rule when it was made, it is a rollback, because any other write
+     * would
+     * have been rejected.
+     */
     public boolean isProposedRollback(long proposal, List<Change> changes, boolean isTemporary, DecryptedState state) {
         DecryptedState own = state.reaches(proposal) ? state
                 : state.narrowedTo(PropertyOwners.readWith(changes.stream().map(it -> PropertyOwners.of(it.name()))));

@@ -73,8 +73,8 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
 
     /** A return to an earlier state is allowed even if it prevents a start. Then the HTTP response has a warning. */
     private CompletableFuture<CombinedCheckResults> startProblems(Write write, WriteContext context, Deadline deadline) {
-        boolean mayBeRollback = write.kind() instanceof RollbackWrite || write.kind() instanceof ApprovalWrite;
-        if (write.origin() != Write.Origin.HTTP || (!mayBeRollback && !UndoWrite.restoresState(write, context))) {
+        if (write.origin() != Write.Origin.HTTP
+                || (!write.kind().mayBeRollback() && !UndoWrite.restoresState(write, context))) {
             return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
         }
         CompletableFuture<CombinedCheckResults> ofOthers = nodeClient.askingOthers(

@@ -4,7 +4,6 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
@@ -16,10 +15,7 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 record RequiredApprovals(NameRules names) {
     /** The same write, to be proposed if it must be. If an administrator leaves out the approval, the comment says so. */
     Write checked(Write write) {
-        // To cancel an end makes the present value permanent. To cancel a begin changes nothing.
-        boolean cancelsBegin = write.kind() instanceof CancelPlanWrite
-                && write.internal().stream().noneMatch(it -> Plans.isEnd(it.name()));
-        if (!names.haveApprovals() || cancelsBegin) {
+        if (!names.haveApprovals() || !write.kind().mayNeedApproval(write)) {
             return write;
         }
         List<String> listed = write.concerned().stream().map(Change::name).filter(names::needsApproval).distinct().toList();

@@ -5,6 +5,8 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
@@ -45,9 +47,21 @@ public final class RestoreWrite extends WriteKind {
         return write.changing(changes);
     }
 
-    /** Only each value by itself: the limits of the store count for the whole. */
+    /** Checks each name and value. The total size is only limited by the capacity of the store. */
     @Override
     void checkSizes(Write write, WriteValidator validator) {
         write.concerned().forEach(validator::checkSizes);
+    }
+
+    /** Earlier versions have stored settings that are protected now, so a backup may have them. No application reads them. */
+    @Override
+    boolean validates(String name, NameRules names) {
+        return PropertyName.problem(name) != null || !names.isProtectedForLibrary(name);
+    }
+
+    /** The route logs a restore as an operation of an administrator. */
+    @Override
+    boolean isAudited() {
+        return false;
     }
 }

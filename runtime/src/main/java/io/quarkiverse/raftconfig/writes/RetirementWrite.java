@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -64,5 +65,10 @@ public final class RetirementWrite extends WriteKind {
     @Override
     String describe(Write write) {
         return "retire the application " + application;
+    }
+
+    @Override
+    String describe(Write write, Outcome.Applied outcome) {
+        return write.is(Write.Option.PROPOSED) ? super.describe(write, outcome) : describe(write);
     }
 }

@@ -83,8 +83,19 @@ public final class RollbackWrite extends WriteKind {
     }
 
     /** With internal names, and with the values as they were stored. */
-    Collection<PropertyChange> storedChanges(WriteContext context) {
+    private Collection<PropertyChange> storedChanges(WriteContext context) {
         return context.stored().back(toRevision, prefix, context.now());
+    }
+
+    @Override
+    @Nullable
+    Collection<PropertyChange> restoredCiphertext(Write write, WriteContext context) {
+        return bringsBackClearText(write, context) ? null : storedChanges(context);
+    }
+
+    @Override
+    boolean mayBeRollback() {
+        return true;
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -60,7 +59,7 @@ final class RuleChecks {
             case NEW_VALUES -> passing(write, () -> validator.checkNewValues(write, context));
             case RIGHTS -> passing(write,
                     () -> write.rights().requireWrite(write.concerned().stream().map(Change::name).distinct().toList()));
-            case CONDITIONS -> passing(write, () -> checkConditions(write, context));
+            case CONDITIONS -> passing(write, () -> write.kind().checkConditions(write, context));
             case REVEALABLE -> passing(write, () -> checkRevealable(write, context));
             case DRIFT -> passing(write, () -> DriftSearch.check(write, context));
             case REMOVALS -> passing(write, () -> checkRemovals(write));
@@ -153,10 +152,10 @@ final class RuleChecks {
     }
 
     private static RuntimeException tooLate(Write write, String field, String message) {
-        if (write.kind() instanceof ApprovalWrite) {
-            return RejectedWrite
-                    .conflict("It is too late for proposal " + ApprovalWrite.proposalOf(write) + ": " + field + " " + message
-                            + ". Propose the change again");
+        long proposal = write.kind().approvedProposal();
+        if (proposal != 0) {
+            return RejectedWrite.conflict(
+                    "It is too late for proposal " + proposal + ": " + field + " " + message + ". Propose the change again");
         }
         return write.origin() == Write.Origin.HTTP ? RejectedWrite.invalid(field, ReasonCode.INVALID_TIME.of(message))
                 : WriteErrors.refused(field, ReasonCode.INVALID_TIME.of(message));
@@ -197,7 +196,7 @@ final class RuleChecks {
     }
 
     /** Whether {@link WriteRule#IF_MATCH} has added the expectation of {@code change}. */
-    private static boolean isGuard(Change change, Write write) {
+    static boolean isGuard(Change change, Write write) {
         return write.is(Write.Option.UNCONDITIONAL) && write.kind().listsChanges()
                 && change.expectation() instanceof Expectation.Absent;
     }
@@ -214,7 +213,6 @@ final class RuleChecks {
                         : failure;
     }
 
-    /** An import may have plans, because older exports have them. */
     private static void refuseReservedNames(Write write) {
         if (!InternalNames.areIn(write.changes())) {
             return;
@@ -228,25 +226,10 @@ final class RuleChecks {
                     .map(it -> ReasonCode.NAME_OF_PROPOSAL.of().at(PropertyName.printable(it)))
                     .toList());
         }
-        if (!(write.kind() instanceof ImportWrite)) {
+        if (!write.kind().mayListPlans()) {
             WriteErrors.refuse(names.stream().map(it -> ReasonCode.NAME_RESERVED
                     .of(PropertyName.printable(InternalNames.propertyOf(it))).at(PropertyName.printable(it)))
                     .toList());
-        }
-    }
-
-    /** The state checks them again, and those of all other writes, when it applies the write. */
-    private static void checkConditions(Write write, WriteContext context) {
-        Transaction transaction = write.transaction();
-        if (write.kind() instanceof ImportWrite) {
-            boolean isSentInVain = transaction.idempotencyKey() == null || transaction.changes().isEmpty();
-            long expected = transaction.expectedRevision();
-            if (isSentInVain && expected != Transaction.ANY_REVISION
-                    && !context.stored().isUnchangedBelow(expected, transaction.expectedPrefix())) {
-                throw new RevisionMismatch(Outcome.WHOLE_STATE, context.stored().revision());
-            }
-        } else if (!write.schedule().isNow() || transaction.changes().stream().anyMatch(it -> isGuard(it, write))) {
-            WriteErrors.throwIfRejected(context.preview(transaction), transaction);
         }
     }
 

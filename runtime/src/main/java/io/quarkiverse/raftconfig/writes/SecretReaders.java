@@ -50,9 +50,9 @@ record SecretReaders(Node node, WriteValidator validator) {
         WriteErrors.refuse(names.isEmpty() ? List.of() : withheld(names, context, checkResults));
         WriteErrors.refuse(write.changes().stream().filter(it -> it.value() == null).map(Change::name)
                 .flatMap(name -> Stream.ofNullable(revealedBy(name, context, checkResults))).toList());
-        if (!names.isEmpty() && write.kind() instanceof RollbackWrite rollback
-                && !rollback.bringsBackClearText(write, context)) {
-            WriteErrors.refuse(keysAt(rollback, context).entrySet().stream()
+        Collection<PropertyChange> restored = names.isEmpty() ? null : write.kind().restoredCiphertext(write, context);
+        if (restored != null) {
+            WriteErrors.refuse(namesByKey(restored).entrySet().stream()
                     .flatMap(it -> withoutKey(it.getKey(), it.getValue(), checkResults).stream()).toList());
         } else if (!names.isEmpty()) {
             EncryptionKey key = validator.encryption().choose(context.stored()).key();
@@ -116,10 +116,10 @@ record SecretReaders(Node node, WriteValidator validator) {
                 .orElse(null);
     }
 
-    /** A rollback brings values back as they were stored. Returns their names by the id of their key. */
-    private static SortedMap<Integer, SortedSet<String>> keysAt(RollbackWrite rollback, WriteContext context) {
+    /** The names of the encrypted values among {@code changes}, by the id of their key. */
+    private static SortedMap<Integer, SortedSet<String>> namesByKey(Collection<PropertyChange> changes) {
         SortedMap<Integer, SortedSet<String>> names = new TreeMap<>();
-        for (PropertyChange change : rollback.storedChanges(context)) {
+        for (PropertyChange change : changes) {
             EncryptedValue value = change.after() == null ? null : EncryptedValue.parse(change.after().value());
             if (value != null && !Proposal.isStored(change.name())) {
                 names.computeIfAbsent(value.keyId(), id -> new TreeSet<>()).add(InternalNames.propertyOf(change.name()));
@@ -144,7 +144,7 @@ record SecretReaders(Node node, WriteValidator validator) {
         return violations;
     }
 
-    /** A build that has not answered may read the name. So may one that owns it, by code that has not run yet. */
+    /** True if the build has not answered. Also true for its own names, which code that has not run yet may read. */
     private boolean reads(ApplicationBuild build, String name, CombinedCheckResults checkResults) {
         String profile = ParsedName.of(name).profile();
         if (!build.mayRead(profile)) {

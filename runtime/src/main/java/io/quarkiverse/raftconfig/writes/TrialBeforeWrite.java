@@ -110,7 +110,7 @@ public final class TrialBeforeWrite {
     CompletableFuture<CompletedWrite> before(Node node, Transaction transaction, PendingWrite pending, long revision,
             Supplier<CompletableFuture<CompletedWrite>> write) {
         List<String> names = transaction.changes().stream().map(Change::name).toList();
-        long proposal = ApprovalWrite.proposalOf(pending.write);
+        long proposal = pending.write.kind().approvedProposal();
         FeedFrame.About about = new FeedFrame.About(names, transaction.by(), node.status().identity().nodeId().value(),
                 duration.toMillis(), proposal, "");
         TrialConflicts conflicts = new TrialConflicts(names, revision);

@@ -69,7 +69,7 @@ final class UndoWrite extends ListedChangesWrite {
     }
 
     private static boolean mayBeUndo(Write write) {
-        return (write.kind() instanceof ChangeWrite || write.kind() instanceof UndoWrite) && write.schedule().isNow()
+        return write.kind().mayBeUndo() && write.schedule().isNow()
                 && write.internal().isEmpty() && !write.transaction().compares().isEmpty()
                 && write.transaction().otherwise().isEmpty();
     }
@@ -108,5 +108,10 @@ final class UndoWrite extends ListedChangesWrite {
     @Override
     void checkSizes(Write write, WriteValidator validator) {
         validator.checkSizesOfTransaction(write);
+    }
+
+    @Override
+    boolean mayBeUndo() {
+        return true;
     }
 }

@@ -36,7 +36,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
         boolean isExempt = write.origin() == Write.Origin.FOLLOWER
                 && (!checkResults.areComplete() || !write.kind().policy().hasNewValues() || UndoWrite.isUndo(write, context));
         if (!isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
-            refuse(write.kind() instanceof ImportWrite ? withoutSameValues().toList() : write.changes(), name -> {
+            refuse(write.kind().mayRepeatValues() ? withoutSameValues().toList() : write.changes(), name -> {
                 CodedReason unknown = checkResults.byBuild() == null ? null : whyUnknown(name);
                 return unknown == null ? whyUnconfirmed(name) : unknown;
             });
@@ -122,7 +122,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
         WriteErrors.refuse(violations);
     }
 
-    /** An import from an {@link ImportSource} writes some values again, only to mark them. */
+    /** Leaves out the changes that repeat a stored value. The values of secrets are not compared. */
     private Stream<Change> withoutSameValues() {
         return write.transaction().changes().stream()
                 .filter(it -> validator.names().isSecret(it.name(), Objects.requireNonNullElse(it.value(), ""))
@@ -176,9 +176,8 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
 
     /** The changes that instances try. The others are written with them. */
     List<Change> tried() {
-        boolean mayBeOfFile = write.kind() instanceof ImportWrite || write.kind() instanceof ApprovalWrite;
         // An import may have plans. There is nothing to try in them.
-        return (mayBeOfFile ? withoutSameValues() : write.transaction().changes().stream())
+        return (write.kind().mayRepeatValues() ? withoutSameValues() : write.transaction().changes().stream())
                 .filter(it -> !InternalNames.contain(it.name()) && !needsRestart(it.name())).toList();
     }
 

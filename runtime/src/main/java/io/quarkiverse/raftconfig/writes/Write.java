@@ -141,11 +141,6 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
         return is(Option.DRY_RUN) || is(Option.PROPOSED);
     }
 
-    /** Whether it puts or removes properties now and for good, and is not an undo. */
-    boolean isPlain() {
-        return kind instanceof ChangeWrite && schedule.isNow();
-    }
-
     /** In the order in which they are checked within each stage. */
     List<WriteRule> rules() {
         return kind.policy().rulesFor(origin);

@@ -1,11 +1,14 @@
 package io.quarkiverse.raftconfig.writes;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -19,7 +22,7 @@ import io.quarkiverse.raftconfig.raft.FeatureLevel;
 /**
  * What a {@link Write} does. Each kind has its own rules, changes, command, result, and way to recognize a retry. Immutable.
  * <p>
- * The steps of the {@link Writer} call these methods. A rule that makes an exception for one kind names that kind itself.
+ * The steps of the {@link Writer} and the rules call these methods, and don't test the class of a kind.
  */
 public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite, RestoreWrite, ApprovalWrite,
         EndProposalWrite, CancelPlanWrite, RetirementWrite {
@@ -36,8 +39,8 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
     // Its changes.
 
     /** Whether the caller lists the changes. Otherwise {@link #withChanges} computes them. */
-    final boolean listsChanges() {
-        return this instanceof ListedChangesWrite;
+    boolean listsChanges() {
+        return false;
     }
 
     /** Whether {@link #withChanges} needs the current state. */
@@ -56,6 +59,56 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
     /** The stored properties from which it takes its values. A value that is encrypted there stays secret. */
     Stream<Property> valueSources(PublishedState stored) {
         return Stream.empty();
+    }
+
+    /** The changes with the ciphertext that they get back from the history; null if the write encrypts its secrets itself. */
+    @Nullable
+    Collection<PropertyChange> restoredCiphertext(Write write, WriteContext context) {
+        return null;
+    }
+
+    /** Whether it may list values that are stored already, as a file does. These are neither checked for use nor tried. */
+    boolean mayRepeatValues() {
+        return false;
+    }
+
+    /** Whether its caller may list the internal names of plans. */
+    boolean mayListPlans() {
+        return false;
+    }
+
+    /** Whether it is a transaction of a client, which {@link UndoWrite#recognize} may find to be an undo. */
+    boolean mayBeUndo() {
+        return false;
+    }
+
+    /** Whether it may return to an earlier revision. That is allowed even if it prevents the next start. */
+    boolean mayBeRollback() {
+        return false;
+    }
+
+    /** The revision of the proposal that it approves; 0 if there is none. */
+    long approvedProposal() {
+        return 0;
+    }
+
+    // Its part in the rules.
+
+    /** {@link WriteRule#APPROVAL}: false if the write needs no approval, whatever its names are. */
+    boolean mayNeedApproval(Write write) {
+        return true;
+    }
+
+    /** Whether {@link WriteValidator} checks the property {@code name} and its value. */
+    boolean validates(String name, NameRules names) {
+        return true;
+    }
+
+    /** {@link WriteRule#CONDITIONS}: by default for a plan and for a guarded secret, which would use up their key. */
+    void checkConditions(Write write, WriteContext context) {
+        if (!write.schedule().isNow() || write.transaction().changes().stream().anyMatch(it -> RuleChecks.isGuard(it, write))) {
+            WriteErrors.throwIfRejected(context.preview(write.transaction()), write.transaction());
+        }
     }
 
     /** {@link WriteRule#SIZE}: by default the limits of an import. What a write plans comes on top of them. */
@@ -96,9 +149,26 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
                 .cancelling(OutcomeDecoder.cancelledPlans(write, applied, before, after));
     }
 
-    /** For the audit log: with names, but without values. */
+    /** Whether {@link #result} is cheap enough to be computed on the event loop. */
+    boolean hasCheapResult(Write write) {
+        return false;
+    }
+
+    // Its lines in the audit log.
+
+    /** False if its caller writes the line. */
+    boolean isAudited() {
+        return true;
+    }
+
+    /** What the write asks for: with names, but without values. */
     String describe(Write write) {
         return AuditLog.describeChanges(write);
+    }
+
+    /** What the write has done; empty if it has changed nothing. */
+    String describe(Write write, Outcome.Applied outcome) {
+        return AuditLog.describeResults(outcome);
     }
 
     // Its retries.

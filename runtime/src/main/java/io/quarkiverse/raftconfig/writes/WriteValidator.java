@@ -32,7 +32,7 @@ import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
-/** What the settings and the application on this node allow: names, values and sizes. No text has a value. */
+/** What the settings and the application on this node allow: names, values and sizes. No message contains a value. */
 public record WriteValidator(WriteLimits limits, ApplicationChecks values, SecretEncryption encryption) {
 
     /** The most violations that are reported for new values: most names of an application's own file may be protected. */
@@ -141,17 +141,12 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
             addIfAny(violations, compare.name(), expectationProblem(compare.name(), compare.expectation(), isSecret));
         }
         write.concerned().stream().takeWhile(it -> violations.size() < violationsMax)
-                .filter(it -> !(write.kind() instanceof RestoreWrite) || !isIgnoredSetting(it.name()))
+                .filter(it -> write.kind().validates(it.name(), names()))
                 .forEach(it -> addProblems(violations, it, ofApplication, isSecret));
         String comment = write.transaction().comment();
         addIfAny(violations, "comment",
                 comment == null || PropertyValueRules.isUnicode(comment) ? null : ReasonCode.NOT_UNICODE.of());
         WriteErrors.refuse(violations);
-    }
-
-    /** Earlier versions have stored such names, so a backup may have them. No application reads them. */
-    private boolean isIgnoredSetting(String name) {
-        return PropertyName.problem(name) == null && names().isProtectedForLibrary(name);
     }
 
     /** The rules of the application are only checked for names and values that are valid otherwise. */
