@@ -70,9 +70,9 @@ class ArchitectureTest {
         arrows.put("", List.of(MICROPROFILE_CONFIG, MUTINY, "jakarta.inject..", "jakarta.enterprise.."));
         arrows.put(".reason", List.of(ROOT));
         arrows.put(".raft", List.of());
-        arrows.put(".raft.codec", List.of(ours("raft"), "javax.crypto.."));
+        arrows.put(".raft.codec", List.of(ours("raft")));
         arrows.put(".properties", List.of());
-        arrows.put(".cluster", List.of(ROOT));
+        arrows.put(".cluster", List.of(ROOT, ours("raft.codec")));
         arrows.put(".properties.state", List.of(ROOT, ours("properties.name"), "org.pcollections.."));
         arrows.put(".properties.name", List.of());
         arrows.put(".cluster.ask.model", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"),
@@ -100,8 +100,8 @@ class ArchitectureTest {
         arrows.put(".compat", List.of("io.vertx..", "io.netty..", SMALLRYE_CONFIG, "io.smallrye.common.expression..",
                 "io.quarkus.arc", "io.quarkus.arc.runtime"));
         arrows.put(".cluster.wire.tls",
-                List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), ours("properties.state"), "io.vertx.core..",
-                        "io.netty..",
+                List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), ours("properties.state"),
+                        ours("properties.secrets"), "io.vertx.core..", "io.netty..",
                         "javax.net.ssl..", "javax.security.auth..", "javax.crypto..", "io.quarkus.tls.runtime.config",
                         "org.jboss.logging.."));
         arrows.put(".cluster.wire",
@@ -189,7 +189,7 @@ class ArchitectureTest {
         arrows.put(".rest.properties", properties);
         // SmallRye Config knows which property an environment variable sets.
         arrows.put(".rest.imports", with(and(properties, "rest.properties", "rest.files"), SMALLRYE_CONFIG));
-        arrows.put(".rest.applications", and(properties, "rest.properties", "rest.cluster", "raft.codec"));
+        arrows.put(".rest.applications", and(properties, "rest.properties", "rest.cluster"));
         arrows.put(".rest.webhooks", with(and(properties, "rest.properties", "rest.cluster", "cluster.node.call"),
                 "javax.crypto..", "javax.net.ssl"));
         arrows.put(".rest",
@@ -205,8 +205,7 @@ class ArchitectureTest {
                         "jakarta.enterprise.."));
         arrows.put(".tool",
                 List.of(ours("raft"), ours("raft.codec"), ours("properties.state"), ours("cluster.disk"), ours("cluster.ports"),
-                        ours("cluster.wire.tls"),
-                        ROOT));
+                        ours("cluster.wire.tls"), ours("properties.secrets"), ROOT));
         arrows.put(".log", List.of("org.jboss.logging.."));
         // The wiring knows the parts and Quarkus, but no bytes, no library of a part, and not the insides of a node.
         arrows.put(".runtime",

@@ -3,7 +3,7 @@
  * <ul>
  * <li>{@code state} has the properties with their history, plans and proposals, and the commands that change them;
  * <li>{@code name} parses names, and knows which are protected or secret;
- * <li>{@code secrets} encrypts values.
+ * <li>{@code secrets} derives keys and encrypts values.
  * </ul>
  * Nothing here knows a node, a network or Quarkus.
  */

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 import io.quarkiverse.raftconfig.cluster.disk.OfflineStore;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.raft.ClusterId;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Position;
@@ -126,7 +126,7 @@ record ClusterRecovery(ToolArguments arguments, PrintStream out) {
         Position at = new Position(found.last().index() + 1, found.log().hardState().term() + 1);
         found.state().skip(at.index());
         Membership before = found.latest().membership();
-        if (before.featureLevel() >= FeatureLevel.FORMER_CLUSTERS) {
+        if (before.featureLevel() >= Features.FORMER_CLUSTERS) {
             found.state().replaceCluster(String.valueOf(found.identity().clusterId()));
         }
         SnapshotPoint point = new SnapshotPoint(at, alone(first, before), at.index());

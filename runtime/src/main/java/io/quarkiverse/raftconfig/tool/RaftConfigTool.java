@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.cluster.disk.MapDbAvailability;
 import io.quarkiverse.raftconfig.cluster.disk.OfflineStore;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
-import io.quarkiverse.raftconfig.raft.codec.SharedSecret;
+import io.quarkiverse.raftconfig.properties.secrets.SharedSecret;
 import io.quarkiverse.raftconfig.tool.ToolArguments.WrongException;
 
 /**

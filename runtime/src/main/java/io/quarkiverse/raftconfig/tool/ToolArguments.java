@@ -8,8 +8,8 @@ import java.util.Queue;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.HostAndPort;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 
 /**
  * The parsed command line of {@link RaftConfigTool}.

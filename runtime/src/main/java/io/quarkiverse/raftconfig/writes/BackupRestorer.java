@@ -10,6 +10,7 @@ import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.properties.state.Backup;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.FormerClusters;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
@@ -45,7 +46,7 @@ record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
                     + "Update all members and raise the level (PUT /feature-level with {\"level\": " + level
                     + "}), then restore again");
         }
-        FormerClusters replaced = status.reads(FeatureLevel.FORMER_CLUSTERS)
+        FormerClusters replaced = status.reads(Features.FORMER_CLUSTERS)
                 ? backup.state().formerClusters().with(backup.clusterId())
                 : FormerClusters.NONE;
         List<RestorePart> parts = backup.with(replaced).parts(UUID.randomUUID().toString());
@@ -68,21 +69,21 @@ record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
     /** So that every member can read {@code state} in a snapshot. */
     private static int levelNeededFor(PublishedState state) {
         if (state.history().isUneven()) {
-            return FeatureLevel.SHARES;
+            return Features.SHARES;
         } else if (StoredWebhook.wereIn(state)) {
-            return FeatureLevel.WEBHOOKS;
+            return Features.WEBHOOKS;
         } else if (state.secretMarks().storedCount() > 0) {
-            return FeatureLevel.SECRET_MARKS;
+            return Features.SECRET_MARKS;
         } else if (StoredToken.wereIn(state)) {
-            return FeatureLevel.APPLICATION_TOKENS;
+            return Features.APPLICATION_TOKENS;
         } else if (Plans.areOfState(state)) {
-            return FeatureLevel.PLANS_OF_STATE;
+            return Features.PLANS_OF_STATE;
         } else if (!Proposal.in(state).isEmpty()) {
-            return FeatureLevel.PROPOSALS;
+            return Features.PROPOSALS;
         } else if (state.hasEncryptedValues()) {
-            return FeatureLevel.ENCRYPTED_VALUES;
+            return Features.ENCRYPTED_VALUES;
         }
-        return state.hasShownTimes() ? FeatureLevel.SHOWN_TIMES : FeatureLevel.FIRST;
+        return state.hasShownTimes() ? Features.SHOWN_TIMES : FeatureLevel.FIRST;
     }
 
     /** Sends the part with this number and those after it. */

@@ -7,19 +7,19 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /** Makes the command of a write that has passed its rules: with the internal names of plans and proposals, in clear text. */
 record CommandEncoder(Node node, SecretEncryption encryption) {
     /**
      * Drops the prefix from the condition if there is no expected revision, if the cluster is below
-     * {@link FeatureLevel#SHARES}, or if the write changes a name outside of the prefix.
+     * {@link Features#SHARES}, or if the write changes a name outside of the prefix.
      */
     Write withSupportedCondition(Write write) {
         Transaction asked = write.transaction();
@@ -27,7 +27,7 @@ record CommandEncoder(Node node, SecretEncryption encryption) {
         if (prefix.isEmpty()) {
             return write;
         }
-        boolean keepsPrefix = asked.expectedRevision() != Transaction.ANY_REVISION && node.status().reads(FeatureLevel.SHARES)
+        boolean keepsPrefix = asked.expectedRevision() != Transaction.ANY_REVISION && node.status().reads(Features.SHARES)
                 && write.concerned().stream().allMatch(it -> it.name().startsWith(prefix));
         return keepsPrefix ? write : write.with(asked.withExpectedPrefix(""));
     }
@@ -70,12 +70,12 @@ record CommandEncoder(Node node, SecretEncryption encryption) {
                         transaction.otherwise());
     }
 
-    /** Below {@link FeatureLevel#PLANS_OF_STATE}, a duration becomes a time by the clock of this node. */
+    /** Below {@link Features#PLANS_OF_STATE}, a duration becomes a time by the clock of this node. */
     private Transaction planned(Write write, WriteContext context) {
         WriteSchedule schedule = write.schedule();
         if (schedule.isNow()) {
             return write.transaction();
-        } else if (node.status().reads(FeatureLevel.PLANS_OF_STATE)) {
+        } else if (node.status().reads(Features.PLANS_OF_STATE)) {
             return context.decrypted().planned(write.transaction(), schedule.at(), schedule.until(), false);
         }
         Instant begin = schedule.begin(Instant.ofEpochMilli(node.wallClockMillis()));

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
@@ -14,7 +15,6 @@ import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /** Removes an application: its properties, plans, proposals, tokens and webhooks. Its history stays. */
 public final class RetirementWrite extends WriteKind {
@@ -59,7 +59,7 @@ public final class RetirementWrite extends WriteKind {
 
     @Override
     int proposalFeatureLevel() {
-        return FeatureLevel.RETIREMENTS;
+        return Features.RETIREMENTS;
     }
 
     @Override

@@ -16,11 +16,11 @@ import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption.Choice;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
@@ -55,7 +55,7 @@ final class SecretWrites {
     CompletableFuture<Transaction> encrypted(Transaction transaction, Write write, WriteContext context, Deadline deadline) {
         // Leaves half of the time for the write itself.
         long halfAtMillis = node.nowMillis() + deadline.leftMillis() / 2;
-        boolean isRequired = (write.is(Write.Option.SECRET) || node.status().reads(FeatureLevel.NO_SECRET_DOWNGRADE))
+        boolean isRequired = (write.is(Write.Option.SECRET) || node.status().reads(Features.NO_SECRET_DOWNGRADE))
                 && SecretEncryption.hasSecret(transaction, context.secrets(write)::isMarked);
         return encrypted(transaction, context.secrets(write)::isSecret, isRequired, deadline,
                 new Deadline(node, Math.min(meeting.atMillis(), halfAtMillis)));
@@ -83,7 +83,7 @@ final class SecretWrites {
                     Objects.requireNonNullElse(choice.obstacle(), "quarkus.raft-config.secrets.key is not set on this node")));
         }
         return nodeClient
-                .raisingFeatureLevel(isRequired ? FeatureLevel.NO_SECRET_DOWNGRADE : FeatureLevel.ENCRYPTED_VALUES, deadline)
+                .raisingFeatureLevel(isRequired ? Features.NO_SECRET_DOWNGRADE : Features.ENCRYPTED_VALUES, deadline)
                 .thenApply(obstacle -> obstacle.isEmpty() ? bounded(SecretEncryption.encrypted(transaction, key, names))
                         : inClearText(transaction, isRequired, obstacle));
     }
@@ -93,7 +93,7 @@ final class SecretWrites {
         if (context.secrets(write).revealed().isEmpty()) {
             return CompletableFuture.completedFuture(transaction);
         }
-        return nodeClient.raisingFeatureLevel(FeatureLevel.SECRET_MARKS, deadline).thenApply(obstacle -> {
+        return nodeClient.raisingFeatureLevel(Features.SECRET_MARKS, deadline).thenApply(obstacle -> {
             if (!obstacle.isEmpty()) {
                 throw WriteErrors.refused("secret",
                         ReasonCode.NOT_POSSIBLE

@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption.Choice;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -30,7 +31,6 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /**
  * Encrypts stored secrets that are in clear text or encrypted with an old key. Then it deletes the history, the old log and old
@@ -65,7 +65,7 @@ public record StoredSecrets(RetryingNodeClient nodeClient, WriteValidator valida
     private CompletionStage<Done> encrypt(String by, int count, Deadline deadline, Executor others) {
         return nodeClient.reading(ReadOptions.LINEARIZABLE, deadline).thenCompose(state -> {
             EncryptionKey key = key(state);
-            return nodeClient.raisingFeatureLevel(FeatureLevel.ENCRYPTED_VALUES, deadline).thenApplyAsync(obstacle -> {
+            return nodeClient.raisingFeatureLevel(Features.ENCRYPTED_VALUES, deadline).thenApplyAsync(obstacle -> {
                 if (!obstacle.isEmpty()) {
                     throw RejectedWrite.conflict(obstacle);
                 }

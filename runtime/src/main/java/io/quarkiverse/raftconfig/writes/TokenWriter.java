@@ -13,11 +13,11 @@ import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**
@@ -51,7 +51,7 @@ public record TokenWriter(RetryingNodeClient nodeClient) {
                             + "Set both on all members");
         }
         Deadline deadline = nodeClient.deadline(timeout);
-        return nodeClient.raisingFeatureLevel(FeatureLevel.APPLICATION_TOKENS, deadline).thenComposeAsync(obstacle -> {
+        return nodeClient.raisingFeatureLevel(Features.APPLICATION_TOKENS, deadline).thenComposeAsync(obstacle -> {
             if (!obstacle.isEmpty()) {
                 throw RejectedWrite.conflict("No token was created, because " + obstacle + ". Update all members first");
             }
@@ -89,10 +89,10 @@ public record TokenWriter(RetryingNodeClient nodeClient) {
 
     /**
      * The command expects the tokens that were counted, so parallel requests can't exceed the limit together. Below
-     * {@link FeatureLevel#SHARES} it expects nothing, because each write of another application would make it fail.
+     * {@link Features#SHARES} it expects nothing, because each write of another application would make it fail.
      */
     private CompletableFuture<Outcome> proposeIfRoom(Transaction grant, TokenScope scope, Deadline deadline) {
-        boolean hasShares = nodeClient.node().status().reads(FeatureLevel.SHARES);
+        boolean hasShares = nodeClient.node().status().reads(Features.SHARES);
         return nodeClient.reading(ReadOptions.LINEARIZABLE, deadline).thenComposeAsync(state -> {
             TokenRules.requireRoomAmong(StoredToken.in(state), scope.application());
             return propose(hasShares ? grant.expecting(state.revision()).withExpectedPrefix(scope.prefix()) : grant, deadline);

@@ -11,13 +11,13 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /**
  * What a {@link Write} does. Each kind has its own rules, changes, command, result, and way to recognize a retry. Immutable.
@@ -135,7 +135,7 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
 
     /** The feature level at which all members can read {@link #encodeProposal}. */
     int proposalFeatureLevel() {
-        return FeatureLevel.PROPOSALS;
+        return Features.PROPOSALS;
     }
 
     /** Called when this node has applied the command. Not called for a dry run or a retry. */

@@ -37,6 +37,7 @@ import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.raft.FoundingInput;
@@ -131,7 +132,7 @@ final class NodeLifecycle {
 
     /** As {@link RaftNode#logMillis}. From any thread. */
     long logMillis() {
-        return status().reads(FeatureLevel.SHOWN_TIMES) ? services.appender().clock().millis() : loop.wallClockMillis();
+        return status().reads(Features.SHOWN_TIMES) ? services.appender().clock().millis() : loop.wallClockMillis();
     }
 
     /** As {@link RaftNode#knowsLogTime}. From any thread. */

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.cluster.ports;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -21,7 +22,7 @@ public sealed interface PeerRequest {
      * @param timeoutMillis after which the outcome is unknown
      * @param command an encoded {@code Command}; the leader adds its time
      * @param trace the span of the write on the node that forwards it; null if it is in no trace, and for a leader that reads
-     *        only levels before {@link FeatureLevel#TRACED_WRITES}
+     *        only levels before {@link Features#TRACED_WRITES}
      */
     record Propose(long timeoutMillis, Bytes command, @Nullable TraceContext trace) implements PeerRequest {
     }

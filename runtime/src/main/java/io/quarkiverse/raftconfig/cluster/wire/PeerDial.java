@@ -8,11 +8,11 @@ import javax.net.ssl.SSLException;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.HostAndPort;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.wire.tls.TlsContexts;
 import io.quarkiverse.raftconfig.cluster.wire.tls.TlsFailure;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
-import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;

@@ -2,9 +2,9 @@ package io.quarkiverse.raftconfig.cluster.wire;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.HostAndPort;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 
 /**
  * An address where some node of the cluster should answer. The handshake shows which one: the connection then belongs to

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
-import io.quarkiverse.raftconfig.raft.codec.Hkdf;
 
 /**
  * A key for values. HKDF with SHA-256 (RFC 5869) derives three things from the secret that the operator has set: an id, which

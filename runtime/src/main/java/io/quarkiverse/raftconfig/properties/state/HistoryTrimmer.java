@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * dropped.
  *
  * @param nowMillis the log's time
- * @param isByOwner false below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#SHARES}: the oldest revision is dropped
+ * @param isByOwner false below {@link Features#SHARES}: the oldest revision is dropped
  */
 record HistoryTrimmer(HistoryLimits limits, long nowMillis, boolean isByOwner) {
 

@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
  * With {@code +remove} the property will be removed; the value then only fits its type. The profile is that of the property.
  * Nobody else can write such a name, because a profile has no plus sign.
  * <p>
- * Below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#PLANS_OF_STATE}, the names have minus signs instead, and only times:
+ * Below {@link Features#PLANS_OF_STATE}, the names have minus signs instead, and only times:
  *
  * <pre>
  * stored  = "%" kind "-" time [ "-until-" time ] [ "-remove" ] [ "-absent" ] [ "--" profile ] "." name
@@ -132,7 +132,7 @@ record Plan(String stored, String value, PlannedChange change, PlannedTime due, 
                 + (removes ? "+remove" : "") + ending(name);
     }
 
-    /** As {@link #stored}, below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#PLANS_OF_STATE}. */
+    /** As {@link #stored}, below {@link Features#PLANS_OF_STATE}. */
     static String storedFormerly(Kind kind, String name, Instant at, @Nullable Instant until, boolean removes,
             boolean expectsAbsence) {
         return (kind == Kind.BEGIN ? AT : UNTIL) + FORMER_SIGN + PlannedTime.text(at)

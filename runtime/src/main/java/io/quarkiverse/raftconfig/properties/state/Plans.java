@@ -292,7 +292,7 @@ public final class Plans {
 
     /**
      * Whether a current or an earlier property is a plan that can only be read from
-     * {@link io.quarkiverse.raftconfig.raft.FeatureLevel#PLANS_OF_STATE} on.
+     * {@link Features#PLANS_OF_STATE} on.
      */
     public static boolean areOfState(PublishedState state) {
         return Stream.concat(state.properties().keySet().stream(),

@@ -76,7 +76,7 @@ public final class PublishedState {
         return history;
     }
 
-    /** Empty below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#FORMER_CLUSTERS}, and on followers. */
+    /** Empty below {@link Features#FORMER_CLUSTERS}, and on followers. */
     public FormerClusters formerClusters() {
         return formerClusters;
     }

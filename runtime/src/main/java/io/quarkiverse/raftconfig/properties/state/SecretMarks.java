@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.properties.name.SecretNames;
  * keys.eu       keys.eu   keys."eu"   keys[eu]
  * </pre>
  *
- * Below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#SECRET_MARKS} the marks are not stored, and a member that starts
+ * Below {@link Features#SECRET_MARKS} the marks are not stored, and a member that starts
  * finds them in the history. Followers have none. What changes the marks is part of the format.
  *
  * @param byKey whether each name is secret, by its {@link #keyOf key}

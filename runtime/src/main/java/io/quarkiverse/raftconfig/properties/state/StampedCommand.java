@@ -24,7 +24,7 @@ public sealed interface StampedCommand extends Command permits Transaction, Roll
     String expectedPrefix();
 
     /**
-     * The same for a cluster below {@link io.quarkiverse.raftconfig.raft.FeatureLevel#NAMED_CALLERS}: without the caller's
+     * The same for a cluster below {@link Features#NAMED_CALLERS}: without the caller's
      * name, also in the key. In such a cluster some nodes don't send names, and a retry must look the same through any node.
      */
     StampedCommand unnamed();

@@ -209,7 +209,7 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
         }
 
         /**
-         * Whether the cluster is at {@link io.quarkiverse.raftconfig.raft.FeatureLevel#SHARES}. The stamp has no field for
+         * Whether the cluster is at {@link Features#SHARES}. The stamp has no field for
          * that, but {@link #secrecy} is set from the same level on.
          */
         boolean hasShares() {

@@ -23,15 +23,15 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.HostAndPort;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.wire.PeerKeys;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.name.RestrictedNames;
+import io.quarkiverse.raftconfig.properties.secrets.SharedSecret;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
-import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
-import io.quarkiverse.raftconfig.raft.codec.SharedSecret;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.runtime.source.ResolvedSource;
 import io.quarkus.runtime.LaunchMode;

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.HostAndPort;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 
 /**
  * The pods of a Kubernetes StatefulSet, as one of them sees them. Kubernetes names them {@code shop-0}, {@code shop-1} and so

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.TlsFiles;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.raft.codec.SharedSecret;
+import io.quarkiverse.raftconfig.properties.secrets.SharedSecret;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Peer.Identity;
 import io.quarkus.tls.runtime.config.TlsBucketConfig;
 import io.smallrye.config.ConfigMappings.ConfigClass;

@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.cluster.ports.TraceContext;
 import io.quarkiverse.raftconfig.cluster.ports.WriteTracer;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -137,7 +138,7 @@ class FeatureLevelTest {
 
         // when all are updated and the level is raised, then the same write is known, and the next has a name
         update(cluster, N3);
-        cluster.get(cluster.node(N1).askLeader(new PeerRequest.RaiseFeatureLevel(TIMEOUT_MILLIS, FeatureLevel.NAMED_CALLERS)));
+        cluster.get(cluster.node(N1).askLeader(new PeerRequest.RaiseFeatureLevel(TIMEOUT_MILLIS, Features.NAMED_CALLERS)));
         assertThat(cluster.get(cluster.node(N2).propose(write, TIMEOUT_MILLIS)))
                 .isInstanceOfSatisfying(Outcome.Applied.class, again -> assertThat(again.repeated()).isTrue());
         cluster.get(cluster.put(N2, "b", "1"));

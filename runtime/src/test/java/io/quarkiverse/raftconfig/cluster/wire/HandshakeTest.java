@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.quarkiverse.raftconfig.cluster.HostAndPort;
 import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.raft.StorageId;
-import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 
 /** Which nodes are accepted, and what the others learn. */
 class HandshakeTest {

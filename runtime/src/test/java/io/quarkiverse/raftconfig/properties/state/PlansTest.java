@@ -31,7 +31,7 @@ class PlansTest {
     private static final Duration DAY = Duration.ofDays(1);
 
     private final ConfigState state = new ConfigState();
-    /** Whether plans are stored as below {@code FeatureLevel.PLANS_OF_STATE}. */
+    /** Whether plans are stored as below {@code Features.PLANS_OF_STATE}. */
     private boolean former;
     private long now = 1_000;
     /** By how much the wall clock of the leader is ahead of the log's time. */

@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.FormerClusters;
 import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -114,7 +115,7 @@ class BackupRestorerTest {
     @CsvSource({ "%until+20991227T000000Z+remove.a, 6", "%until-20991227T000000Z-remove.a, 0",
             "%proposal-0123456789abcdef-until-1h.a, 5" })
     void norWhatTheyWouldTakeForAProperty(String stored, int level) {
-        replica.featureLevel = level == 0 ? FeatureLevel.NAMED_CALLERS : level - 1;
+        replica.featureLevel = level == 0 ? Features.NAMED_CALLERS : level - 1;
         if (level > 0) {
             assertThatThrownBy(() -> restore(backup("a", stored), false))
                     .hasFieldOrPropertyWithValue("reason", RejectedWrite.Reason.CONFLICT)
@@ -132,7 +133,7 @@ class BackupRestorerTest {
         Backup backup = Backup.of(backup("a").with(FormerClusters.NONE.with(older)).state(), old, "n", 0);
 
         // when it is restored into a cluster at a lower feature level, then the state has no former clusters
-        replica.featureLevel = FeatureLevel.FORMER_CLUSTERS - 1;
+        replica.featureLevel = Features.FORMER_CLUSTERS - 1;
         restore(backup, false);
         assertThat(replica.state().formerClusters().ids()).isEmpty();
 

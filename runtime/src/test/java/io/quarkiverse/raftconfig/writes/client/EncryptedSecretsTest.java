@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.RejectedWrite;
@@ -160,7 +160,7 @@ class EncryptedSecretsTest {
     @Test
     void firstSecretRaisesTheFeatureLevelIfThatIsPossible() {
         Node node = new Node(NEW);
-        replica.featureLevel = FeatureLevel.SHOWN_TIMES;
+        replica.featureLevel = Features.SHOWN_TIMES;
         replica.failureOfLevel = RequestFailure.CONFLICT;
         node.store.put(NAME, "one");
         assertThat(stored(NAME)).isEqualTo("one");
@@ -168,7 +168,7 @@ class EncryptedSecretsTest {
         replica.failureOfLevel = null;
         node.store.put(NAME, "two");
         assertThat(EncryptedValue.isEncrypted(stored(NAME))).isTrue();
-        assertThat(replica.featureLevel).isEqualTo(FeatureLevel.ENCRYPTED_VALUES);
+        assertThat(replica.featureLevel).isEqualTo(Features.ENCRYPTED_VALUES);
     }
 
     @Test

@@ -33,6 +33,7 @@ import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
@@ -41,7 +42,6 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.ApprovalWrite;
 import io.quarkiverse.raftconfig.writes.ChangeWrite;
@@ -268,7 +268,7 @@ class FeaturesTogetherTest {
 
     @Test
     void aLeaderWithoutTheKeyRemovesAnObsoletePlanOfALowerLevel() {
-        node.featureLevel = FeatureLevel.PROPOSALS;
+        node.featureLevel = Features.PROPOSALS;
         write(Write.Origin.JAVA, null, MINUTE, null, put(PASSWORD, "temporary"));
         store.put(PASSWORD, "lasting");
 

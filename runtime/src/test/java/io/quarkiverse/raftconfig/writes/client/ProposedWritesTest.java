@@ -18,13 +18,13 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.writes.ApprovalWrite;
 import io.quarkiverse.raftconfig.writes.ChangeWrite;
@@ -48,7 +48,7 @@ class ProposedWritesTest {
     @Test
     void isRejectedUntilAllMembersKnowProposals() {
         // given a member with an earlier version
-        replica.featureLevel = FeatureLevel.FORMER_CLUSTERS;
+        replica.featureLevel = Features.FORMER_CLUSTERS;
         replica.failureOfLevel = RequestFailure.CONFLICT;
 
         // then nothing is proposed, and the error has the reason and its code

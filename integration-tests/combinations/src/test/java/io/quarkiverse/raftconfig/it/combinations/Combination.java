@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 
 /**
@@ -116,9 +117,9 @@ record Combination(Name name, Operation operation, Timing timing, Safeguard safe
     enum Level {
         NEWEST(FeatureLevel.NEWEST),
         /** Only the history shows which names were secret. */
-        BEFORE_MARKS(FeatureLevel.SECRET_MARKS - 1),
+        BEFORE_MARKS(Features.SECRET_MARKS - 1),
         /** Plans have their former format, as in every write through a follower. */
-        BEFORE_DURATIONS(FeatureLevel.PLANS_OF_STATE - 1);
+        BEFORE_DURATIONS(Features.PLANS_OF_STATE - 1);
 
         final int number;
 

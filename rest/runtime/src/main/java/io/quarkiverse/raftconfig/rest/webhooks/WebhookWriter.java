@@ -15,12 +15,12 @@ import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
@@ -47,7 +47,7 @@ record WebhookWriter(ConfigClient client) {
 
     CompletableFuture<Webhook> add(Wanted wanted, Duration timeout) {
         Deadline deadline = nodeClient().deadline(timeout);
-        return nodeClient().raisingFeatureLevel(FeatureLevel.WEBHOOKS, deadline).thenCompose(obstacle -> {
+        return nodeClient().raisingFeatureLevel(Features.WEBHOOKS, deadline).thenCompose(obstacle -> {
             if (!obstacle.isEmpty()) {
                 throw Problem.conflict("No webhook was added, because " + obstacle + ". Update all members first");
             }

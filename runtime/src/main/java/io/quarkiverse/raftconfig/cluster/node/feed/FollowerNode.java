@@ -8,6 +8,7 @@ import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.HostAndPort;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
 import io.quarkiverse.raftconfig.cluster.ask.KnownApplications;
@@ -62,7 +63,6 @@ import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.StorageId;
-import io.quarkiverse.raftconfig.raft.codec.HostAndPort;
 
 /**
  * The node of an application that follows a cluster: it has the state, and no part in the algorithm. Writes and linearizable

@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
@@ -28,7 +29,6 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Secrecy;
 import io.quarkiverse.raftconfig.raft.Answer;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.Entry;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.raft.Input;
 import io.quarkiverse.raftconfig.raft.Payload;
 import io.quarkiverse.raftconfig.raft.Position;
@@ -117,7 +117,7 @@ public final class LogAppender {
         if (full != null) {
             return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.STORE_FULL, full));
         }
-        String refusal = repeats || !reads(FeatureLevel.NO_SECRET_DOWNGRADE) ? null : downgradeGuard.refusal(stamped, now);
+        String refusal = repeats || !reads(Features.NO_SECRET_DOWNGRADE) ? null : downgradeGuard.refusal(stamped, now);
         if (refusal != null) {
             return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.CONFLICT, refusal));
         }
@@ -138,14 +138,14 @@ public final class LogAppender {
         }
         // A command may ask that nothing of the past is kept: what it replaces was a secret in clear text.
         Transaction.Stamp stamp = write.stamp().history().revisions() > 0 ? stamp() : stamp().keeping(HistoryLimits.NOTHING);
-        if (reads(FeatureLevel.SECRET_MARKS)) {
+        if (reads(Features.SECRET_MARKS)) {
             stamp = stamp.with(write.stamp().secrecy() == Secrecy.REVEALED ? Secrecy.REVEALED : Secrecy.MARKED);
         }
-        return reads(FeatureLevel.NAMED_CALLERS) ? write.stamped(stamp.namingCallers()) : write.unnamed().stamped(stamp);
+        return reads(Features.NAMED_CALLERS) ? write.stamped(stamp.namingCallers()) : write.unnamed().stamped(stamp);
     }
 
     private Transaction.Stamp stamp() {
-        boolean showsTimes = reads(FeatureLevel.SHOWN_TIMES);
+        boolean showsTimes = reads(Features.SHOWN_TIMES);
         long atMillis = showsTimes ? clock.millis() : legacyClock.millis(state.published().timeMillis());
         Transaction.Stamp stamp = new Transaction.Stamp(atMillis, settings.idempotencyKeysMax(),
                 settings.idempotencyAgeMillis(), settings.history());
@@ -174,7 +174,7 @@ public final class LogAppender {
     /** Call this whenever a state was published: the log's time continues from there. */
     void seeTime() {
         // A leader that has stamped nothing yet applies what those before it have stamped.
-        boolean isOwn = host.isLeader() && termOfClaims == host.core().term() && reads(FeatureLevel.SHOWN_TIMES);
+        boolean isOwn = host.isLeader() && termOfClaims == host.core().term() && reads(Features.SHOWN_TIMES);
         clock.saw(state.published().timeMillis(), isOwn);
     }
 

@@ -14,13 +14,13 @@ import io.quarkiverse.raftconfig.cluster.ports.TraceContext;
 import io.quarkiverse.raftconfig.cluster.ports.WriteTracer;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
 import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.raft.Bytes;
-import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
@@ -36,10 +36,10 @@ record WriteToLeader(SharedNodeServices services, Command command,
         }
         // A leader of an older version would keep the name, and not find the write again when it is repeated without the name.
         int leaderLevel = services.transport().featureLevel(leader);
-        boolean knowsNames = leaderLevel >= FeatureLevel.NAMED_CALLERS;
+        boolean knowsNames = leaderLevel >= Features.NAMED_CALLERS;
         Command sent = !knowsNames && command instanceof StampedCommand write ? write.unnamed() : command;
         Bytes bytes = Bytes.wrap(CommandCodec.encode(sent));
-        TraceContext trace = leaderLevel >= FeatureLevel.TRACED_WRITES ? span.context() : null;
+        TraceContext trace = leaderLevel >= Features.TRACED_WRITES ? span.context() : null;
         return services.transport().request(leader, new PeerRequest.Propose(timeoutMillis, bytes, trace), timeoutMillis)
                 .thenApply(response -> applied(LeaderCalls.resultOf(response, PeerResponse.ProposalApplied.class)));
     }

@@ -19,11 +19,11 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.properties.secrets.Hkdf;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
-import io.quarkiverse.raftconfig.raft.codec.Hkdf;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /**

@@ -25,8 +25,8 @@ import java.util.HexFormat;
 
 import javax.crypto.KeyAgreement;
 
+import io.quarkiverse.raftconfig.properties.secrets.Hkdf;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.raft.codec.Hkdf;
 
 /**
  * The certificate authority that every node with the same secret derives from it. The derivation is part of the wire format,

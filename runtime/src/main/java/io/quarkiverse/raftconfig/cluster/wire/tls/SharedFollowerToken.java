@@ -7,7 +7,7 @@ import java.security.PublicKey;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 
-import io.quarkiverse.raftconfig.raft.codec.Hkdf;
+import io.quarkiverse.raftconfig.properties.secrets.Hkdf;
 
 /**
  * The shared token: it allows any application to follow the nodes of a cluster, and to read all properties. It is made from

@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.raft.codec;
+package io.quarkiverse.raftconfig.properties.secrets;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.raft.codec;
+package io.quarkiverse.raftconfig.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,7 +1,9 @@
-package io.quarkiverse.raftconfig.raft.codec;
+package io.quarkiverse.raftconfig.cluster;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import io.quarkiverse.raftconfig.raft.codec.MembershipCodec;
 
 /**
  * The address of a node; as text it has at most {@link MembershipCodec#ADDRESS_BYTES_MAX} bytes.
