@@ -24,11 +24,11 @@ enum AdminExemption {
     }
 
     /**
-     * The same write, with a comment that says what was left out.
+     * Requires an administrator, and a reason in the comment.
      *
      * @param names of the properties that need it
      */
-    Write granted(Write write, List<String> names) {
+    void check(Write write, List<String> names) {
         write.rights().requireAdmin("a write " + without + " of " + PropertyName.shortened(names, name -> name));
         String reason = write.transaction().comment();
         int lengthMax = WriteOptions.COMMENT_LENGTH_MAX - without.length() - 2;
@@ -37,6 +37,10 @@ enum AdminExemption {
         } else if (reason.length() > lengthMax) {
             throw RejectedWrite.invalid("comment", "must have at most " + lengthMax + " characters for a write " + without);
         }
-        return write.with(write.transaction().commented(without + ": " + reason));
+    }
+
+    /** The same write, with a comment that says what was left out. It must have passed {@link #check}. */
+    Write noted(Write write) {
+        return write.with(write.transaction().commented(without + ": " + write.transaction().comment()));
     }
 }

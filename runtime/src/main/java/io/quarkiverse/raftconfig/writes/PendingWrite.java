@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.reason.CodedViolation;
 final class PendingWrite {
     /** As the caller has sent it. */
     final Write asked;
-    /** A trial moves it. */
+    /** A trial extends it. */
     volatile Deadline deadline;
     /** Threads that may block. */
     final Executor others;
@@ -24,7 +24,7 @@ final class PendingWrite {
 
     /** See {@link CompletedWrite#startProblems}. */
     volatile List<CodedViolation> startProblems = List.of();
-    /** With what the rules have added. */
+    /** With what {@link RuleStages} has added. */
     volatile Write write;
     /**
      * False if no stored value matters for the write. Then it can't prevent the next start, so {@link WriteRule#NEXT_START} is

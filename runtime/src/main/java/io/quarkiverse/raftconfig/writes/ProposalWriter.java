@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 /** Stores a write that needs the approval of a second person as a proposal. */
 record ProposalWriter(RetryingNodeClient nodeClient, DryRunner dryRuns, CommandSender sender) {
 
-    /** Ends a write that {@link WriteRule#APPROVAL} has turned into a proposal. */
+    /** Ends a write that {@link RequiredApprovals} has turned into a proposal. */
     CompletableFuture<CompletedWrite> storeForApproval(PendingWrite pending, WriteContext context,
             Pipeline<CompletedWrite> next) {
         if (!pending.write.is(Write.Option.PROPOSED)) {

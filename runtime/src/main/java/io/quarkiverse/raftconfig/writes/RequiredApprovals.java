@@ -13,23 +13,36 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
  * proposal.
  */
 record RequiredApprovals(NameRules names) {
-    /** The same write, to be proposed if it must be. If an administrator leaves out the approval, the comment says so. */
-    Write checked(Write write) {
-        if (!names.haveApprovals() || !write.kind().mayNeedApproval(write)) {
-            return write;
+    /** The same write, to be stored as a proposal if it needs an approval. A dry run only shows which changes need one. */
+    Write proposedIfRequired(Write write) {
+        return write.with(Write.Option.PROPOSED,
+                !write.is(Write.Option.WITHOUT_APPROVAL) && !write.is(Write.Option.DRY_RUN) && !listed(write).isEmpty());
+    }
+
+    void check(Write write) {
+        List<String> exempted = exempted(write);
+        if (exempted.isEmpty()) {
+            return;
         }
-        List<String> listed = write.concerned().stream().map(Change::name).filter(names::needsApproval).distinct().toList();
-        if (listed.isEmpty()) {
-            return write;
-        } else if (!write.is(Write.Option.WITHOUT_APPROVAL)) {
-            // A dry run shows which changes need it.
-            return write.with(Write.Option.PROPOSED, !write.is(Write.Option.DRY_RUN));
-        }
-        Write explained = AdminExemption.FROM_APPROVAL.granted(write, listed);
+        AdminExemption.FROM_APPROVAL.check(write, exempted);
         if (!write.is(Write.Option.DRY_RUN)) {
-            AuditLog.done(write.transaction().by(), "writes without approval: " + PropertyName.shortened(listed, name -> name));
+            AuditLog.done(write.transaction().by(), "writes without approval: " + PropertyName.shortened(exempted, name -> name));
         }
-        return explained;
+    }
+
+    /** The same write. If an administrator leaves out its approval, the comment says so. */
+    Write withExemption(Write write) {
+        return exempted(write).isEmpty() ? write : AdminExemption.FROM_APPROVAL.noted(write);
+    }
+
+    private List<String> exempted(Write write) {
+        return write.is(Write.Option.WITHOUT_APPROVAL) ? listed(write) : List.of();
+    }
+
+    /** The names for which {@code write} needs an approval. */
+    private List<String> listed(Write write) {
+        return !names.haveApprovals() || !write.requires(WriteRule.APPROVAL) || !write.kind().mayNeedApproval(write) ? List.of()
+                : write.concerned().stream().map(Change::name).filter(names::needsApproval).distinct().toList();
     }
 
     static void checkProposable(Write write) {

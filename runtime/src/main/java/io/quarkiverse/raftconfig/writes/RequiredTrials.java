@@ -20,23 +20,29 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
  * an emergency, people can undo a change, and administrators can give a reason instead.
  */
 public record RequiredTrials(WriteValidator validator) {
-    /** The same write, unless it must be tried first. If an administrator leaves out its trial, the comment says so. */
-    Write checked(Write write, ClientVisibleState state) {
+    void check(Write write, ClientVisibleState state) {
         TrialBeforeWrite trial = write.trial();
         if (trial != null && trial.leavesOut()) {
             write.rights().requireAdmin("a trial that leaves out applications");
         }
-        if (!validator.names().haveTrials()) {
-            return write;
-        } else if (write.is(Write.Option.WITHOUT_TRIAL)) {
-            // Even if the value is not new: a retry must be the same write.
-            List<String> listed = write.changes().stream().map(Change::name).filter(validator::needsTrial).distinct().toList();
-            return listed.isEmpty() ? write : AdminExemption.FROM_TRIAL.granted(write, listed);
-        } else if (!write.is(Write.Option.DRY_RUN)) {
+        List<String> exempted = exempted(write);
+        if (!exempted.isEmpty()) {
+            AdminExemption.FROM_TRIAL.check(write, exempted);
+        } else if (validator.names().haveTrials() && !write.is(Write.Option.DRY_RUN)) {
             WriteErrors.refuse(write.changes().stream().flatMap(it -> Stream.ofNullable(problem(it, write, state))
                     .map(problem -> problem.at(PropertyName.printable(it.name())))).distinct().toList());
         }
-        return write;
+    }
+
+    /** The same write. If an administrator leaves out its trial, the comment says so. */
+    Write withExemption(Write write) {
+        return exempted(write).isEmpty() ? write : AdminExemption.FROM_TRIAL.noted(write);
+    }
+
+    /** Includes the names whose values are not new, because a retry must be the same write. */
+    private List<String> exempted(Write write) {
+        return !write.is(Write.Option.WITHOUT_TRIAL) || !validator.names().haveTrials() ? List.of()
+                : write.changes().stream().map(Change::name).filter(validator::needsTrial).distinct().toList();
     }
 
     /** Why {@code change} needs a trial that {@code write} does not have; null if it needs none. */

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Checks the rules of a write, one {@link WriteRule.Stage} at a time. */
-record RuleStages(RuleChecks checks) {
+record RuleStages(WriteValidator validator, SecretReaders secretReaders, RetryDetector retries) {
 
     /** A write whose changes depend on the state has none yet, so {@link #checkAfterRead} checks this stage for it. */
     <R> CompletableFuture<R> checkBeforeRead(PendingWrite pending, WriteContext local, Pipeline<R> next) {
@@ -25,18 +25,28 @@ record RuleStages(RuleChecks checks) {
         return next.run(pending, context);
     }
 
+    /** Adds to the write what its caller has not sent: computed changes, guards, the need for an approval, and exemptions. */
     private void checkChanges(PendingWrite pending, WriteContext context) {
+        RequiredApprovals approvals = new RequiredApprovals(validator.names());
         pending.write = pending.write.kind().withChanges(pending.write, context);
         WriteValidator.checkNameLengths(pending.write.transaction());
+        pending.write = approvals.proposedIfRequired(new SecretOverwriteGuard(retries).guarded(pending.write, context));
         check(pending, context, WriteRule.Stage.BEFORE_READ);
+        pending.write = approvals.withExemption(new RequiredTrials(validator).withExemption(pending.write));
+    }
+
+    /** Whether the rules of {@code write} need the current state: this node may lag behind. */
+    boolean needCurrentState(Write write) {
+        return write.rules().stream().anyMatch(rule -> rule.needsCurrentState(write, validator));
     }
 
     /** Throws at the first rule of {@code stage} that the write violates. */
     void check(PendingWrite pending, WriteContext context, WriteRule.Stage stage) {
+        RuleChecks checks = new RuleChecks(validator, secretReaders, retries, pending.write, context, pending.checkResults);
         for (WriteRule rule : pending.write.rules()) {
             if (rule.stage() == stage && (rule != WriteRule.NEXT_START || pending.dependsOnState)) {
                 pending.rule = rule;
-                pending.write = checks.apply(rule, pending.write, context, pending.checkResults);
+                rule.check(checks);
             }
         }
         pending.rule = null;

@@ -59,7 +59,7 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
         UNCONDITIONAL,
         /** The caller has just made a linearizable read, so the state of this node is recent enough. */
         AFTER_READ,
-        /** It is stored as a proposal. Only {@link WriteRule#APPROVAL} sets this. */
+        /** It is stored as a proposal. Only {@link RequiredApprovals} sets this. */
         PROPOSED
     }
 

@@ -9,7 +9,7 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Provides the state against which a write is checked: that of this node, or the result of a linearizable read. */
-record WriteContextReader(RetryingNodeClient nodeClient, SecretEncryption encryption, RuleChecks checks, RetryDetector retries,
+record WriteContextReader(RetryingNodeClient nodeClient, SecretEncryption encryption, RuleStages rules, RetryDetector retries,
         OtherApplicationsCheck applications) {
 
     /** With the state of this node, which may lag behind. */
@@ -40,7 +40,7 @@ record WriteContextReader(RetryingNodeClient nodeClient, SecretEncryption encryp
     private boolean dependsOnState(Write write, WriteContext local) {
         // For the dry run of a follower, the follower makes the read itself.
         boolean needsPreview = write.isOnlyChecked() && write.origin() != Write.Origin.FOLLOWER;
-        return !write.kind().listsChanges() || checks.needCurrentState(write) || needsPreview
+        return !write.kind().listsChanges() || rules.needCurrentState(write) || needsPreview
                 || applications.needCurrentState(write, local);
     }
 

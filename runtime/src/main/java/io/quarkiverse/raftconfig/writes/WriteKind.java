@@ -106,7 +106,7 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
 
     /** {@link WriteRule#CONDITIONS}: by default for a plan and for a guarded secret, which would use up their key. */
     void checkConditions(Write write, WriteContext context) {
-        if (!write.schedule().isNow() || write.transaction().changes().stream().anyMatch(it -> RuleChecks.isGuard(it, write))) {
+        if (!write.schedule().isNow() || SecretOverwriteGuard.guards(write)) {
             WriteErrors.throwIfRejected(context.preview(write.transaction()), write.transaction());
         }
     }

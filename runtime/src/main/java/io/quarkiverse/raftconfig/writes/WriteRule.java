@@ -1,75 +1,98 @@
 package io.quarkiverse.raftconfig.writes;
 
-/** A check that a write must pass. Each {@link WriteKind} lists its rules, and {@link RuleChecks} has their code. */
+import java.util.function.Consumer;
+
+/** A check that a write must pass. It never changes the write. {@link WritePolicy} lists the rules of each kind of write. */
+@SuppressWarnings("ImmutableEnumChecker") // The checks have no state.
 enum WriteRule {
     /** A begin and an end are in the future. */
-    TIMES(Stage.BEFORE_READ),
+    TIMES(Stage.BEFORE_READ, RuleChecks::checkTimes),
     /** With {@code secret=true}: this node has a key. */
-    KEY(Stage.BEFORE_READ),
-    /** Secrets are overwritten, and files imported, only with {@code If-Match}. */
-    IF_MATCH(Stage.BEFORE_READ),
+    KEY(Stage.BEFORE_READ, RuleChecks::requireKey),
+    /** A file is imported only with {@code If-Match}. */
+    IF_MATCH(Stage.BEFORE_READ, RuleChecks::requireIfMatch),
+    /** A rollback overwrites secrets only with {@code If-Match}. Listed changes get a {@link SecretOverwriteGuard} instead. */
+    IF_MATCH_FOR_SECRETS(Stage.BEFORE_READ, RuleChecks::requireIfMatchForSecrets),
     /** New values of {@code names.trial} have a trial, or an administrator gives a reason. */
-    REQUIRED_TRIAL(Stage.BEFORE_READ),
-    /** A write of {@code names.approval} becomes a proposal, or an administrator gives a reason. */
-    APPROVAL(Stage.BEFORE_READ),
+    REQUIRED_TRIAL(Stage.BEFORE_READ, RuleChecks::checkRequiredTrial),
+    /** Only an administrator who gives a reason can leave out the approval that {@code names.approval} requires. */
+    APPROVAL(Stage.BEFORE_READ, RuleChecks::checkApproval),
     /** Clients don't write the properties that store plans and proposals. */
-    RESERVED_NAMES(Stage.BEFORE_READ),
+    RESERVED_NAMES(Stage.BEFORE_READ, RuleChecks::refuseReservedNames),
     /** A proposal has an author, and nothing that only its approval can decide. */
-    PROPOSABLE(Stage.BEFORE_READ),
+    PROPOSABLE(Stage.BEFORE_READ, it -> RequiredApprovals.checkProposable(it.write())),
     /** The limits of names, values and whole writes. */
-    SIZE(Stage.BEFORE_READ),
+    SIZE(Stage.BEFORE_READ, it -> it.write().kind().checkSizes(it.write(), it.validator())),
     /** Names are valid and not protected, and values are text without expressions. */
-    NAMES(Stage.BEFORE_READ),
+    NAMES(Stage.BEFORE_READ, it -> it.validator().checkNames(it.write(), it.context())),
     /** As {@link #NAMES}, and values have the types and constraints that the application declares. */
-    TYPES(Stage.BEFORE_READ),
+    TYPES(Stage.BEFORE_READ, it -> it.validator().checkTypes(it.write(), it.context())),
     /** As {@link #TYPES}, a mapping has each name below its prefix, and a flag stays one. */
-    NEW_VALUES(Stage.BEFORE_READ),
+    NEW_VALUES(Stage.BEFORE_READ, it -> it.validator().checkNewValues(it.write(), it.context())),
     /** The caller may write the properties that the write turns out to change. */
-    RIGHTS(Stage.BEFORE_READ),
+    RIGHTS(Stage.BEFORE_READ, RuleChecks::checkRights),
 
     /** Conditions hold now, where the write would otherwise use up its idempotency key or be sent in vain. */
-    CONDITIONS(Stage.AFTER_READ),
+    CONDITIONS(Stage.AFTER_READ, it -> it.write().kind().checkConditions(it.write(), it.context())),
     /** With {@code secret=false}: a member makes it, and it is neither planned nor proposed. */
-    REVEALABLE(Stage.AFTER_READ),
+    REVEALABLE(Stage.AFTER_READ, RuleChecks::checkRevealable),
     /** It overwrites nothing that others have changed since the last import from the source in its {@link ImportSafeguards}. */
-    DRIFT(Stage.AFTER_READ),
+    DRIFT(Stage.AFTER_READ, it -> DriftSearch.check(it.write(), it.context())),
     /** It removes at most as many properties as its {@link ImportSafeguards} allow. */
-    REMOVALS(Stage.AFTER_READ),
+    REMOVALS(Stage.AFTER_READ, RuleChecks::checkRemovals),
     /** No other end is planned before a begin, and this node can read the values that an end restores. */
-    PLANNABLE(Stage.AFTER_READ),
+    PLANNABLE(Stage.AFTER_READ, RuleChecks::checkPlannable),
     /** The application on this node could still start (ADR 0095). */
-    NEXT_START(Stage.AFTER_READ),
+    NEXT_START(Stage.AFTER_READ, it -> new NextStartRule(it.validator().values()).check(it.write(), it.context())),
 
     /** It replaces no override in the deployment of another application, if its {@link ImportSafeguards} demand that. */
-    OVERRIDES(Stage.AFTER_CHECK_RESULTS),
+    OVERRIDES(Stage.AFTER_CHECK_RESULTS, it -> DriftSearch.checkOverrides(it.write(), it.checkResults())),
     /** Another application with a name knows its own names that get new values. */
-    KNOWN_NAMES(Stage.AFTER_CHECK_RESULTS),
+    KNOWN_NAMES(Stage.AFTER_CHECK_RESULTS, it -> it.usage().checkKnown()),
     /** An application uses each name that gets a new value, if its {@link ImportSafeguards} demand that. */
-    USED_NAMES(Stage.AFTER_CHECK_RESULTS),
+    USED_NAMES(Stage.AFTER_CHECK_RESULTS, it -> it.usage().checkUsed()),
     /** The running applications that read a secret have the key with which it is encrypted. */
-    READABLE_SECRETS(Stage.AFTER_CHECK_RESULTS),
+    READABLE_SECRETS(Stage.AFTER_CHECK_RESULTS, it -> it.secretReaders().check(it.write(), it.context(), it.checkResults())),
     /** With {@code unchecked=reject}: the applications that may read the names have made all their checks. */
-    CHECKED(Stage.AFTER_CHECK_RESULTS),
+    CHECKED(Stage.AFTER_CHECK_RESULTS, it -> it.usage().requireChecks()),
     /** Running instances can try at least one value. An import needs none: a pipeline asks for a trial of every file. */
-    TRIABLE(Stage.AFTER_CHECK_RESULTS);
+    TRIABLE(Stage.AFTER_CHECK_RESULTS, it -> it.usage().checkTriable());
 
     /** When a rule is checked. Within a stage, the {@link WritePolicy} gives the order. */
     enum Stage {
         /** As soon as the changes are known, with the state of this node unless they were computed from a newer one. */
         BEFORE_READ,
-        /** Unless the write is a retry. The state is the current one if {@link RuleChecks#needCurrentState} asks for it. */
+        /** Unless the write is a retry. The state is the current one if {@link WriteRule#needsCurrentState} asks for it. */
         AFTER_READ,
         /** With the check results of the other applications. */
         AFTER_CHECK_RESULTS
     }
 
     private final Stage stage;
+    private final Consumer<RuleChecks> check;
 
-    WriteRule(Stage stage) {
+    WriteRule(Stage stage, Consumer<RuleChecks> check) {
         this.stage = stage;
+        this.check = check;
     }
 
     Stage stage() {
         return stage;
+    }
+
+    /** Throws if the write of {@code checks} violates this rule. */
+    void check(RuleChecks checks) {
+        check.accept(checks);
+    }
+
+    /** Whether a state that lags behind is not good enough to check {@code write}. */
+    boolean needsCurrentState(Write write, WriteValidator validator) {
+        return switch (this) {
+            case CONDITIONS -> SecretOverwriteGuard.guards(write);
+            case REVEALABLE -> write.is(Write.Option.NOT_SECRET);
+            case PLANNABLE -> !write.schedule().isNow();
+            case NEXT_START -> new NextStartRule(validator.values()).mayReject(write);
+            default -> false;
+        };
     }
 }

@@ -48,12 +48,11 @@ public final class Writer {
         this.nodeClient = nodeClient;
         this.validator = validator;
         this.retries = new RetryDetector(nodeClient, validator.limits().keysAgeMillis());
-        RuleChecks checks = new RuleChecks(validator, new SecretReaders(nodeClient.node(), validator), retries);
-        RuleStages rules = new RuleStages(checks);
+        RuleStages rules = new RuleStages(validator, new SecretReaders(nodeClient.node(), validator), retries);
         this.encoder = new CommandEncoder(nodeClient.node(), validator.encryption());
         SecretWrites secrets = new SecretWrites(nodeClient, validator.encryption());
         this.applications = new OtherApplicationsCheck(nodeClient, validator, rules);
-        this.reader = new WriteContextReader(nodeClient, validator.encryption(), checks, retries, applications);
+        this.reader = new WriteContextReader(nodeClient, validator.encryption(), rules, retries, applications);
         this.trials = new TrialRunner(nodeClient, validator, secrets);
         this.recheck = new FollowerWriteRecheck(nodeClient, validator, rules, reader, applications);
         DryRunner dryRuns = new DryRunner(nodeClient, validator, encoder);
@@ -93,7 +92,7 @@ public final class Writer {
             Uni<CompletedWrite> result = AuditLog
                     .of(pending, Uni.createFrom().completionStage(() -> start(pending)).plug(ResultDelivery.on(answers.get())))
                     .map(completed -> completed.with(pending.checkResults, pending.startProblems))
-                    .onFailure().transform(failure -> RuleChecks.explained(failure, pending.write));
+                    .onFailure().transform(failure -> SecretOverwriteGuard.explained(failure, pending.write));
             return TrialRunner.endingOnCancellation(write, result);
         });
     }

@@ -4,7 +4,7 @@
  * The package {@code client} has the Java API on top.
  * <p>
  * A new kind of write is a subclass of {@link WriteKind}, such as {@link CancelPlanWrite}. A new rule is a constant of
- * {@link WriteRule}, a line in {@link RuleChecks}, and an entry in the {@link WritePolicy} of each kind that it concerns.
+ * {@link WriteRule}, and an entry in the {@link WritePolicy} of each kind that it concerns.
  * <p>
  * Tokens are not properties, so they have a way of their own: {@link TokenRules} and {@link TokenWriter}.
  */
