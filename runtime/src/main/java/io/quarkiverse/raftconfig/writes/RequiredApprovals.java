@@ -26,7 +26,8 @@ record RequiredApprovals(NameRules names) {
         }
         AdminExemption.FROM_APPROVAL.check(write, exempted);
         if (!write.is(Write.Option.DRY_RUN)) {
-            AuditLog.done(write.transaction().by(), "writes without approval: " + PropertyName.shortened(exempted, name -> name));
+            AuditLog.done(write.transaction().by(),
+                    "writes without approval: " + PropertyName.shortened(exempted, name -> name));
         }
     }
 

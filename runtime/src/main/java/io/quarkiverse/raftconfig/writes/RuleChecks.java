@@ -3,22 +3,15 @@ package io.quarkiverse.raftconfig.writes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
-import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
 /**

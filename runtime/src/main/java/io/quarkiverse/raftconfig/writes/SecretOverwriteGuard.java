@@ -16,7 +16,8 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 record SecretOverwriteGuard(RetryDetector retries) {
 
     /**
-     * The same write, in which the listed secrets are expected to be absent. Unlike a check, an expectation also covers a secret
+     * The same write, in which the listed secrets are expected to be absent. Unlike a check, an expectation also covers a
+     * secret
      * that is created while this write is in progress.
      */
     Write guarded(Write write, WriteContext context) {

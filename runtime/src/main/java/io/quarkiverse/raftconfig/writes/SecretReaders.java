@@ -39,7 +39,7 @@ record SecretReaders(Node node, WriteValidator validator) {
     /** {@link WriteRule#READABLE_SECRETS}. */
     void check(Write write, WriteContext context, CombinedCheckResults checkResults) {
         SecretClassifier secrets = context.secrets(write);
-        if (write.is(Write.Option.ACCEPTS_UNREADABLE)) {
+        if (write.chooses(WriteRule.READABLE_SECRETS, WriteRule.Choice.ACCEPT)) {
             write.rights().requireAdmin("a write with unreadable=accept");
             return;
         } else if (write.concerned().stream().noneMatch(it -> it.value() == null || secrets.isSecret(it.name()))) {

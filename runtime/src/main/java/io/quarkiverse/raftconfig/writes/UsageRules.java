@@ -25,6 +25,7 @@ import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.writes.WriteRule.Choice;
 
 /**
  * The rules that depend on how applications use a name: the one on this node, and the others by their check results. May block.
@@ -35,7 +36,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
         // A follower checks its own names itself, and a new build may write them before it is announced.
         boolean isExempt = write.origin() == Write.Origin.FOLLOWER
                 && (!checkResults.areComplete() || !write.kind().policy().hasNewValues() || UndoWrite.isUndo(write, context));
-        if (!isExempt && !write.is(Write.Option.ACCEPTS_UNKNOWN)) {
+        if (!isExempt && !write.chooses(WriteRule.KNOWN_NAMES, Choice.ACCEPT)) {
             refuse(write.kind().mayRepeatValues() ? withoutSameValues().toList() : write.changes(), name -> {
                 CodedReason unknown = checkResults.byBuild() == null ? null : whyUnknown(name);
                 return unknown == null ? whyUnconfirmed(name) : unknown;
@@ -72,7 +73,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
 
     /** {@link WriteRule#USED_NAMES}. */
     void checkUsed() {
-        if (write.importSafeguards().rejectsUnused()) {
+        if (write.chooses(WriteRule.USED_NAMES, Choice.REJECT)) {
             refuse(withoutSameValues().toList(), name -> {
                 String why = whyUnused(name);
                 return why == null ? null : ReasonCode.UNUSED_NAME.of(why);
@@ -130,8 +131,8 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
     }
 
     boolean rejectsUnchecked() {
-        return write.requires(WriteRule.CHECKED) && !write.is(Write.Option.ACCEPTS_UNCHECKED)
-                && (write.is(Write.Option.REJECTS_UNCHECKED) || validator.limits().rejectsUnchecked());
+        return write.requires(WriteRule.CHECKED) && !write.chooses(WriteRule.CHECKED, Choice.ACCEPT)
+                && (write.chooses(WriteRule.CHECKED, Choice.REJECT) || validator.limits().rejectsUnchecked());
     }
 
     /** {@link WriteRule#CHECKED}. */

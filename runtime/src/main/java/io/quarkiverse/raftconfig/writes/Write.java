@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.writes;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -18,11 +19,12 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
  * @param transaction the author, comment, idempotency key and conditions, and the changes unless the kind computes them
  * @param internal changes of plans and proposals that are stored already, by their internal names
  * @param trial of the new values; null for none. It can be used once
+ * @param choices what the caller wants for the rules that offer a choice, such as {@code unchecked=accept}
  * @param timeout without the time of the trial
  */
 public record Write(Origin origin, WriteKind kind, Transaction transaction, List<Change> internal,
         WriteSchedule schedule, @Nullable TrialBeforeWrite trial, WriteRights rights, ImportSafeguards importSafeguards,
-        Set<Option> options,
+        Set<Option> options, Map<WriteRule, WriteRule.Choice> choices,
         Duration timeout) {
 
     public enum Origin {
@@ -43,14 +45,6 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
         WITHOUT_TRIAL,
         /** An administrator leaves out the approval that {@code names.approval} requires. */
         WITHOUT_APPROVAL,
-        /** Stores own names of another application that none of its running builds knows. */
-        ACCEPTS_UNKNOWN,
-        /** {@code unchecked=accept}: stores values that an application has not checked, whatever the settings say. */
-        ACCEPTS_UNCHECKED,
-        /** {@code unchecked=reject}. */
-        REJECTS_UNCHECKED,
-        /** An administrator stores a secret although an application that reads it lacks the key. */
-        ACCEPTS_UNREADABLE,
         /** {@code secret=true}: its values are secret, whatever their names are. */
         SECRET,
         /** {@code secret=false}: its names are no longer secret, unless the rules for names say so. */
@@ -66,8 +60,7 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
     /** Now and for good, without a trial, by a caller with all rights. */
     public static Write of(Origin origin, WriteKind kind, Transaction transaction, Duration timeout) {
         return new Write(origin, kind, transaction, List.of(), WriteSchedule.NOW, null, WriteRights.ALL,
-                ImportSafeguards.NONE, Set.of(),
-                timeout);
+                ImportSafeguards.NONE, Set.of(), Map.of(), timeout);
     }
 
     /** For a transaction that is encoded already: its internal names are set apart from those of properties. */
@@ -76,22 +69,28 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
     }
 
     public Write scheduled(WriteSchedule newSchedule) {
-        return new Write(origin, kind, transaction, internal, newSchedule, trial, rights, importSafeguards, options,
+        return new Write(origin, kind, transaction, internal, newSchedule, trial, rights, importSafeguards, options, choices,
                 timeout);
     }
 
     public Write tried(@Nullable TrialBeforeWrite newTrial) {
-        return new Write(origin, kind, transaction, internal, schedule, newTrial, rights, importSafeguards, options,
+        return new Write(origin, kind, transaction, internal, schedule, newTrial, rights, importSafeguards, options, choices,
                 timeout);
     }
 
     public Write limitedTo(WriteRights newRights) {
-        return new Write(origin, kind, transaction, internal, schedule, trial, newRights, importSafeguards, options,
+        return new Write(origin, kind, transaction, internal, schedule, trial, newRights, importSafeguards, options, choices,
                 timeout);
     }
 
     public Write withImportSafeguards(ImportSafeguards newSafeguards) {
-        return new Write(origin, kind, transaction, internal, schedule, trial, rights, newSafeguards, options, timeout);
+        return new Write(origin, kind, transaction, internal, schedule, trial, rights, newSafeguards, options, choices,
+                timeout);
+    }
+
+    public Write choosing(Map<WriteRule, WriteRule.Choice> newChoices) {
+        return new Write(origin, kind, transaction, internal, schedule, trial, rights, importSafeguards, options, newChoices,
+                timeout);
     }
 
     public Write with(Option option) {
@@ -110,16 +109,17 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
         Set<Option> more = EnumSet.noneOf(Option.class);
         more.addAll(options);
         more.addAll(added);
-        return new Write(origin, kind, transaction, internal, schedule, trial, rights, importSafeguards, more, timeout);
+        return new Write(origin, kind, transaction, internal, schedule, trial, rights, importSafeguards, more, choices,
+                timeout);
     }
 
     Write with(Transaction newTransaction) {
-        return new Write(origin, kind, newTransaction, internal, schedule, trial, rights, importSafeguards, options,
+        return new Write(origin, kind, newTransaction, internal, schedule, trial, rights, importSafeguards, options, choices,
                 timeout);
     }
 
     Write as(WriteKind newKind) {
-        return new Write(origin, newKind, transaction, internal, schedule, trial, rights, importSafeguards, options,
+        return new Write(origin, newKind, transaction, internal, schedule, trial, rights, importSafeguards, options, choices,
                 timeout);
     }
 
@@ -128,12 +128,15 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
         List<Change> ofProperties = all.stream().filter(it -> !InternalNames.contain(it.name())).toList();
         return new Write(origin, kind, transaction.with(ofProperties, transaction.otherwise()),
                 all.stream().filter(it -> InternalNames.contain(it.name())).toList(), schedule, trial, rights, importSafeguards,
-                options,
-                timeout);
+                options, choices, timeout);
     }
 
     public boolean is(Option option) {
         return options.contains(option);
+    }
+
+    boolean chooses(WriteRule rule, WriteRule.Choice choice) {
+        return choices.get(rule) == choice;
     }
 
     /** Whether it only checks its changes now: as a dry run, or because they wait for an approval. */

@@ -1,11 +1,11 @@
 package io.quarkiverse.raftconfig.writes;
 
-import static io.quarkiverse.raftconfig.writes.WriteRule.IF_MATCH_FOR_SECRETS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.APPROVAL;
 import static io.quarkiverse.raftconfig.writes.WriteRule.CHECKED;
 import static io.quarkiverse.raftconfig.writes.WriteRule.CONDITIONS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.DRIFT;
 import static io.quarkiverse.raftconfig.writes.WriteRule.IF_MATCH;
+import static io.quarkiverse.raftconfig.writes.WriteRule.IF_MATCH_FOR_SECRETS;
 import static io.quarkiverse.raftconfig.writes.WriteRule.KEY;
 import static io.quarkiverse.raftconfig.writes.WriteRule.KNOWN_NAMES;
 import static io.quarkiverse.raftconfig.writes.WriteRule.NAMES;
@@ -71,11 +71,12 @@ public enum WritePolicy {
 
     /** The application's own code may write what people may not. */
     private static Set<WriteRule> onlyOverHttp() {
-        return EnumSet.of(KEY, IF_MATCH, IF_MATCH_FOR_SECRETS, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS, REVEALABLE, DRIFT, REMOVALS, OVERRIDES,
+        return EnumSet.of(KEY, IF_MATCH, IF_MATCH_FOR_SECRETS, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS, REVEALABLE, DRIFT,
+                REMOVALS, OVERRIDES,
                 KNOWN_NAMES, USED_NAMES);
     }
 
-    List<WriteRule> rulesFor(Write.Origin origin) {
+    public List<WriteRule> rulesFor(Write.Origin origin) {
         return switch (origin) {
             case HTTP -> overHttp;
             case JAVA, LEADER -> inProcess;

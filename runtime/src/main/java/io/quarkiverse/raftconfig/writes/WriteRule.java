@@ -1,10 +1,11 @@
 package io.quarkiverse.raftconfig.writes;
 
+import java.util.List;
 import java.util.function.Consumer;
 
 /** A check that a write must pass. It never changes the write. {@link WritePolicy} lists the rules of each kind of write. */
-@SuppressWarnings("ImmutableEnumChecker") // The checks have no state.
-enum WriteRule {
+@SuppressWarnings("ImmutableEnumChecker") // The checks have no state, and the lists are unmodifiable.
+public enum WriteRule {
     /** A begin and an end are in the future. */
     TIMES(Stage.BEFORE_READ, RuleChecks::checkTimes),
     /** With {@code secret=true}: this node has a key. */
@@ -48,13 +49,14 @@ enum WriteRule {
     /** It replaces no override in the deployment of another application, if its {@link ImportSafeguards} demand that. */
     OVERRIDES(Stage.AFTER_CHECK_RESULTS, it -> DriftSearch.checkOverrides(it.write(), it.checkResults())),
     /** Another application with a name knows its own names that get new values. */
-    KNOWN_NAMES(Stage.AFTER_CHECK_RESULTS, it -> it.usage().checkKnown()),
-    /** An application uses each name that gets a new value, if its {@link ImportSafeguards} demand that. */
-    USED_NAMES(Stage.AFTER_CHECK_RESULTS, it -> it.usage().checkUsed()),
+    KNOWN_NAMES(Stage.AFTER_CHECK_RESULTS, it -> it.usage().checkKnown(), "unknown", Choice.ACCEPT),
+    /** With {@code unused=reject}: an application uses each name that gets a new value. */
+    USED_NAMES(Stage.AFTER_CHECK_RESULTS, it -> it.usage().checkUsed(), "unused", Choice.REJECT),
     /** The running applications that read a secret have the key with which it is encrypted. */
-    READABLE_SECRETS(Stage.AFTER_CHECK_RESULTS, it -> it.secretReaders().check(it.write(), it.context(), it.checkResults())),
+    READABLE_SECRETS(Stage.AFTER_CHECK_RESULTS, it -> it.secretReaders().check(it.write(), it.context(), it.checkResults()),
+            "unreadable", Choice.ACCEPT),
     /** With {@code unchecked=reject}: the applications that may read the names have made all their checks. */
-    CHECKED(Stage.AFTER_CHECK_RESULTS, it -> it.usage().requireChecks()),
+    CHECKED(Stage.AFTER_CHECK_RESULTS, it -> it.usage().requireChecks(), "unchecked", Choice.ACCEPT, Choice.REJECT),
     /** Running instances can try at least one value. An import needs none: a pipeline asks for a trial of every file. */
     TRIABLE(Stage.AFTER_CHECK_RESULTS, it -> it.usage().checkTriable());
 
@@ -68,12 +70,36 @@ enum WriteRule {
         AFTER_CHECK_RESULTS
     }
 
+    /** What a caller wants done with a write that violates a rule. It is the value of the rule's parameter, in lower case. */
+    public enum Choice {
+        ACCEPT,
+        REJECT
+    }
+
     private final Stage stage;
     private final Consumer<RuleChecks> check;
+    private final String parameter;
+    private final List<Choice> choices;
 
     WriteRule(Stage stage, Consumer<RuleChecks> check) {
+        this(stage, check, "");
+    }
+
+    WriteRule(Stage stage, Consumer<RuleChecks> check, String parameter, Choice... choices) {
         this.stage = stage;
         this.check = check;
+        this.parameter = parameter;
+        this.choices = List.of(choices);
+    }
+
+    /** The query parameter that takes one of the {@link #choices}, in all routes whose writes have this rule. */
+    public String parameter() {
+        return parameter;
+    }
+
+    /** Empty if the caller has no choice. The code of the rule gets the caller's choice from {@link Write#chooses}. */
+    public List<Choice> choices() {
+        return choices;
     }
 
     Stage stage() {

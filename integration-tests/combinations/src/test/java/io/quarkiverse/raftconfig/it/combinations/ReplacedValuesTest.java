@@ -139,7 +139,7 @@ class ReplacedValuesTest {
         List<Change> changes = List.of(new Change("%orders.shop.limit", "0", Expectation.none()));
         Write write = Write
                 .of(Write.Origin.HTTP, ImportWrite.KIND, new Transaction("ann", null, null, changes), Duration.ofSeconds(5))
-                .withImportSafeguards(new ImportSafeguards(0, false, null, true, List.of()));
+                .withImportSafeguards(new ImportSafeguards(0, null, true, List.of()));
 
         // when it is written
         Throwable failure = installation

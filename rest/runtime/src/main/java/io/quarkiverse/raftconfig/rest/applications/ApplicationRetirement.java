@@ -30,6 +30,7 @@ import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.RetirementWrite;
 import io.quarkiverse.raftconfig.writes.TokenRules;
 import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WritePolicy;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -43,7 +44,7 @@ public record ApplicationRetirement(Node node, ConfigClient client, WriteRespons
         ApplicationTokens.requireOwner(call, application, node);
         new TokenRules(client.state().tokens(), settings.profilesOfOwners()).problemsOfRetirement(application)
                 .forEach(it -> call.checks().addViolation(it.name(), it.reason()));
-        WriteRequest request = WriteRequest.of(call, "dryRun", "approval", "comment");
+        WriteRequest request = WriteRequest.of(call, WritePolicy.RETIRE, "dryRun", "approval", "comment");
         request.rejectIfNoneMatch(call.checks());
         call.throwIfInvalid();
         // The write expects the state that the response lists, so nothing is left behind that was written meanwhile.

@@ -51,7 +51,7 @@ record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, b
         if (source == null && drift != null) {
             call.checks().addViolation("drift", "must be sent together with source");
         }
-        ImportSafeguards safeguards = new ImportSafeguards(removalsMax(call), call.oneOf("unused", "reject") != null,
+        ImportSafeguards safeguards = new ImportSafeguards(removalsMax(call),
                 drift == null || drift.equals("reject") ? source : null, source != null && !"overwrite".equals(drift),
                 List.of());
         return new ImportOptions("replace".equals(call.oneOf("mode", "merge", "replace")), replacedProfiles(call),

@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.writes.RestoreWrite;
+import io.quarkiverse.raftconfig.writes.WritePolicy;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -64,7 +65,7 @@ public final class BackupOperations {
     public Uni<ResponseBuilder> restore(ApiCall call) {
         Caller.of(call).requireAdmin();
         MediaTypes.sent(call.headers(), MediaTypes.OCTETS);
-        WriteRequest request = WriteRequest.of(call, "dryRun", "await");
+        WriteRequest request = WriteRequest.of(call, WritePolicy.RESTORE, "dryRun", "await");
         call.throwIfInvalid();
 
         Uni<ResponseBuilder> restored = Uni.createFrom().item(() -> read(call.takeBody()))

@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.CancelPlanWrite;
 import io.quarkiverse.raftconfig.writes.ResultDelivery;
+import io.quarkiverse.raftconfig.writes.WritePolicy;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -65,7 +66,7 @@ public final class PlanOperations {
     public Uni<ResponseBuilder> cancel(ApiCall call, String name) {
         Caller.of(call).requireWrite(name);
         call.checks().name("name", name);
-        WriteRequest request = WriteRequest.of(call, "dryRun", "approval", "comment");
+        WriteRequest request = WriteRequest.of(call, WritePolicy.CANCEL, "dryRun", "approval", "comment");
         call.throwIfInvalid();
         // Only a request that may become a proposal uses its key.
         String key = names.needsApproval(name) ? request.idempotencyKey() : null;

@@ -29,6 +29,7 @@ import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.TextDecoder;
 import io.quarkiverse.raftconfig.writes.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.WritePolicy;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -53,7 +54,7 @@ public final class PropertyWrites {
         boolean isText = MediaTypes.sent(call.headers(), MediaTypes.JSON, MediaTypes.TEXT).equals(MediaTypes.TEXT);
         RequestChecks checks = call.checks();
         checks.name("name", name);
-        WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE_VALUES);
+        WriteRequest request = WriteRequest.of(call, WritePolicy.CHANGE, WriteRequest.PLANNABLE_VALUES);
         ObjectNode body = isText
                 ? Json.object().put("value", TextDecoder.decode(call.body(), MediaTypes.charset(call.headers())))
                 : call.anyJson();
@@ -71,7 +72,7 @@ public final class PropertyWrites {
     public Uni<ResponseBuilder> delete(ApiCall call, String name) {
         Caller.of(call).requireWrite(name);
         call.checks().name("name", name);
-        WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE);
+        WriteRequest request = WriteRequest.of(call, WritePolicy.CHANGE, WriteRequest.PLANNABLE);
         call.throwIfInvalid();
         return write(request, transaction(request, null, List.of(new Change(name, null, expectation(request)))),
                 completed -> removed(completed, request));
@@ -79,7 +80,7 @@ public final class PropertyWrites {
 
     public Uni<ResponseBuilder> patch(ApiCall call) {
         MediaTypes.sent(call.headers(), MediaTypes.MERGE_PATCH);
-        WriteRequest request = WriteRequest.of(call, WriteRequest.PLANNABLE_VALUES);
+        WriteRequest request = WriteRequest.of(call, WritePolicy.CHANGE, WriteRequest.PLANNABLE_VALUES);
         request.rejectIfNoneMatch(call.checks());
         ObjectNode body = Json.object();
         readOperations(call, 1, 0).properties().forEach(
@@ -97,7 +98,7 @@ public final class PropertyWrites {
     public Uni<ResponseBuilder> transact(ApiCall call) {
         MediaTypes.sent(call.headers(), MediaTypes.JSON);
         ObjectNode json = readOperations(call, TransactionBody.ENTRIES_OF_OPERATION, TransactionBody.FIELDS);
-        WriteRequest request = WriteRequest.of(call, WriteRequest.TRANSACTION);
+        WriteRequest request = WriteRequest.of(call, WritePolicy.CHANGE, WriteRequest.TRANSACTION);
         request.rejectIfNoneMatch(call.checks());
         String prefix = call.stored("");
         TransactionBody body = TransactionBody.of(json, call::stored, call.checks());

@@ -42,6 +42,7 @@ import io.quarkiverse.raftconfig.writes.AuditLog;
 import io.quarkiverse.raftconfig.writes.EndProposalWrite;
 import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WritePolicy;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -114,7 +115,7 @@ public final class ProposalOperations {
             checks.knownFields(call.json(), "");
         }
         Long named = checks.revision("revision", revision);
-        WriteRequest request = WriteRequest.of(call, "dryRun", "await", "unchecked", "unreadable");
+        WriteRequest request = WriteRequest.of(call, WritePolicy.APPROVE, "dryRun", "await");
         request.rejectIfNoneMatch(checks);
         String prefix = call.stored("");
         String leaveOut = call.get("leaveOut");

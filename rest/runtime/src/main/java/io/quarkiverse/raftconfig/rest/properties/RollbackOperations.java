@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.ResultDelivery;
 import io.quarkiverse.raftconfig.writes.RollbackWrite;
 import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.WritePolicy;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -38,7 +39,7 @@ public final class RollbackOperations {
     public Uni<ResponseBuilder> rollBack(ApiCall call) {
         ObjectNode body = call.json();
         RequestChecks checks = call.checks();
-        WriteRequest request = WriteRequest.of(call, "dryRun", "await", "approval", "comment", "unchecked", "unreadable");
+        WriteRequest request = WriteRequest.of(call, WritePolicy.ROLLBACK, "dryRun", "await", "approval", "comment");
         request.rejectIfNoneMatch(checks);
         checks.knownFields(body, "", "comment", "prefix", "toRevision");
         if (!Json.isNumber(body.path("toRevision"), 0)) {

@@ -1,8 +1,11 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,14 +29,15 @@ import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteKind;
+import io.quarkiverse.raftconfig.writes.WritePolicy;
+import io.quarkiverse.raftconfig.writes.WriteRule;
+import io.quarkiverse.raftconfig.writes.WriteRule.Choice;
 import io.quarkiverse.raftconfig.writes.WriteSchedule;
 
 /**
  * The parameters and headers of a write.
  *
- * @param skipsApproval whether an administrator leaves out the approval that {@code names.approval} requires
- * @param skipsTrial whether an administrator leaves out the trial that {@code names.trial} requires
- * @param options say what to do if another application does not know, check or decrypt a value
+ * @param choices for the rules that offer one, such as {@code unchecked=accept}
  * @param awaitsMembers whether to wait for the members, and report which ones have applied the write
  * @param comment why the change is made, unless the body says it
  * @param trial of the new values; null to write them at once
@@ -41,16 +45,12 @@ import io.quarkiverse.raftconfig.writes.WriteSchedule;
  * @param ifMatch a revision, or {@link #ANY}; null if missing
  * @param isForNew whether the write is only for a property that does not exist ({@code If-None-Match: *})
  */
-public record WriteRequest(Caller caller, MemoryClaim memory, boolean isDryRun, boolean awaitsMembers, boolean skipsApproval,
-        boolean skipsTrial,
-        Set<Write.Option> options,
-        @Nullable String comment, RequestTimeout timeout, @Nullable TrialReport trial, WriteSchedule schedule,
-        @Nullable Long ifMatch,
-        boolean isForNew, @Nullable String idempotencyKey) {
+public record WriteRequest(Caller caller, MemoryClaim memory, boolean awaitsMembers, Set<Write.Option> options,
+        Map<WriteRule, Choice> choices, @Nullable String comment, RequestTimeout timeout, @Nullable TrialReport trial,
+        WriteSchedule schedule, @Nullable Long ifMatch, boolean isForNew, @Nullable String idempotencyKey) {
 
     /** The parameters of a write whose new values instances can try first. */
-    private static final String[] TRIABLE = { "dryRun", "await", "approval", "comment", "unknown", "unchecked", "unreadable",
-            "trial" };
+    private static final String[] TRIABLE = { "dryRun", "await", "approval", "comment", "trial" };
     /** Those of an import, which can also answer in plain text. */
     private static final String[] IMPORT = triableAnd("text");
     /** The parameters of a write that can also begin and end later. */
@@ -69,17 +69,20 @@ public record WriteRequest(Caller caller, MemoryClaim memory, boolean isDryRun, 
     /** A dry run without conditions. */
     static WriteRequest rehearsal(TimeLimits limits) {
         Caller caller = new Caller("", Rights.ALL, null);
-        return new WriteRequest(caller, new MemoryBudget(Long.MAX_VALUE).newClaim(caller::account), true, false, false, false,
-                Set.of(), null,
+        return new WriteRequest(caller, new MemoryBudget(Long.MAX_VALUE).newClaim(caller::account), false,
+                Set.of(Write.Option.DRY_RUN), Map.of(), null,
                 new RequestTimeout(limits.request(), System.nanoTime()), null, WriteSchedule.NOW, null, false, null);
     }
 
     public static WriteRequest ofImport(ApiCall call) {
-        return of(call, IMPORT);
+        return of(call, WritePolicy.IMPORT, IMPORT);
     }
 
-    /** @param parameters of the operation, besides {@code timeout}, {@code leaveOut}, {@code unjudged} and {@code until} */
-    public static WriteRequest of(ApiCall call, String... parameters) {
+    /**
+     * @param policy of the write. The operation has the parameters of its rules
+     * @param parameters the others, besides {@code timeout}, {@code leaveOut}, {@code unjudged} and {@code until}
+     */
+    public static WriteRequest of(ApiCall call, WritePolicy policy, String... parameters) {
         Set<String> supported = Set.of(parameters);
         RequestChecks checks = call.checks();
         boolean isDryRun = supported.contains("dryRun") && "true".equals(call.oneOf("dryRun", "true", "false"));
@@ -95,34 +98,42 @@ public record WriteRequest(Caller caller, MemoryClaim memory, boolean isDryRun, 
         }
         String key = checks.matching(IDEMPOTENCY_KEY, "idempotencyKey", call.header("Idempotency-Key"),
                 "must be 1 to 255 printable ASCII characters");
-        return new WriteRequest(Caller.of(call), call.memory(), isDryRun,
+        return new WriteRequest(Caller.of(call), call.memory(),
                 supported.contains("await") && call.oneOf("await", "applied") != null,
-                supported.contains("approval") && call.oneOf("approval", "none") != null,
-                supported.contains("trial") && "none".equals(call.get("trial")),
-                options(call, supported),
+                options(call, supported, isDryRun), choices(call, policy),
                 supported.contains("comment") ? checks.comment(call.get("comment")) : null, call.timeout(), trial,
                 supported.contains("at") ? schedule(call, trial) : WriteSchedule.NOW, ifMatch, noneMatch != null,
                 // Different callers can use the same key without a conflict.
                 key == null ? null : StampedCommand.keyOf(Caller.of(call).name(), key));
     }
 
-    private static Set<Write.Option> options(ApiCall call, Set<String> supported) {
-        Set<Write.Option> options = EnumSet.noneOf(Write.Option.class);
-        if (supported.contains("unknown") && call.oneOf("unknown", "accept") != null) {
-            options.add(Write.Option.ACCEPTS_UNKNOWN);
+    private static Set<Write.Option> options(ApiCall call, Set<String> supported, boolean isDryRun) {
+        Set<Write.Option> options = isDryRun ? EnumSet.of(Write.Option.DRY_RUN) : EnumSet.noneOf(Write.Option.class);
+        if (supported.contains("approval") && call.oneOf("approval", "none") != null) {
+            options.add(Write.Option.WITHOUT_APPROVAL);
         }
-        if (supported.contains("unreadable") && call.oneOf("unreadable", "accept") != null) {
-            options.add(Write.Option.ACCEPTS_UNREADABLE);
+        if (supported.contains("trial") && "none".equals(call.get("trial"))) {
+            options.add(Write.Option.WITHOUT_TRIAL);
         }
         String secret = supported.contains("secret") ? call.oneOf("secret", "true", "false") : null;
         if (secret != null) {
             options.add(secret.equals("true") ? Write.Option.SECRET : Write.Option.NOT_SECRET);
         }
-        String unchecked = supported.contains("unchecked") ? call.oneOf("unchecked", "accept", "reject") : null;
-        if (unchecked != null) {
-            options.add(unchecked.equals("accept") ? Write.Option.ACCEPTS_UNCHECKED : Write.Option.REJECTS_UNCHECKED);
-        }
         return options;
+    }
+
+    private static Map<WriteRule, Choice> choices(ApiCall call, WritePolicy policy) {
+        Map<WriteRule, Choice> choices = new EnumMap<>(WriteRule.class);
+        for (WriteRule rule : policy.rulesFor(Write.Origin.HTTP)) {
+            if (!rule.choices().isEmpty()) {
+                List<String> words = rule.choices().stream().map(it -> it.name().toLowerCase(Locale.ROOT)).toList();
+                String word = call.oneOf(rule.parameter(), words.toArray(String[]::new));
+                if (word != null && words.contains(word)) {
+                    choices.put(rule, rule.choices().get(words.indexOf(word)));
+                }
+            }
+        }
+        return choices;
     }
 
     private static @Nullable TrialReport trial(ApiCall call, boolean isDryRun, boolean offersText) {
@@ -163,19 +174,15 @@ public record WriteRequest(Caller caller, MemoryClaim memory, boolean isDryRun, 
 
     /** The same request, with the trial and the times of a proposal that it approves. */
     WriteRequest with(@Nullable TrialReport newTrial, WriteSchedule newSchedule) {
-        return new WriteRequest(caller, memory, isDryRun, awaitsMembers, skipsApproval, skipsTrial, options, comment, timeout,
-                newTrial,
-                newSchedule, ifMatch, isForNew, idempotencyKey);
+        return new WriteRequest(caller, memory, awaitsMembers, options, choices, comment, timeout, newTrial, newSchedule,
+                ifMatch, isForNew, idempotencyKey);
     }
 
     /** A write with the options of this request. */
     public Write write(WriteKind kind, Transaction transaction) {
         return Write.of(Write.Origin.HTTP, kind, transaction, timeLeft()).limitedTo(caller).scheduled(schedule)
                 .tried(trial == null ? null : trial.trial())
-                .with(Write.Option.DRY_RUN, isDryRun)
-                .with(Write.Option.WITHOUT_TRIAL, skipsTrial)
-                .with(options)
-                .with(Write.Option.WITHOUT_APPROVAL, skipsApproval)
+                .with(options).choosing(choices)
                 .with(Write.Option.UNCONDITIONAL, ifMatch == null && !isForNew);
     }
 
@@ -186,7 +193,7 @@ public record WriteRequest(Caller caller, MemoryClaim memory, boolean isDryRun, 
 
     /** {@code given}, or else {@code usual}. With approval=none there is no default, because the caller must give a reason. */
     public @Nullable String commentOrDefault(@Nullable String given, String usual) {
-        return given == null && !skipsApproval ? usual : given;
+        return given == null && !skipsApproval() ? usual : given;
     }
 
     /** The comment in the query, or else that in the body. */
@@ -196,6 +203,18 @@ public record WriteRequest(Caller caller, MemoryClaim memory, boolean isDryRun, 
             throw Problem.invalid("comment", "must be either in the query or in the body");
         }
         return inBody == null ? comment : inBody;
+    }
+
+    public boolean isDryRun() {
+        return options.contains(Write.Option.DRY_RUN);
+    }
+
+    public boolean skipsApproval() {
+        return options.contains(Write.Option.WITHOUT_APPROVAL);
+    }
+
+    public boolean skipsTrial() {
+        return options.contains(Write.Option.WITHOUT_TRIAL);
     }
 
     public boolean matchesAnyRevision() {
@@ -213,7 +232,7 @@ public record WriteRequest(Caller caller, MemoryClaim memory, boolean isDryRun, 
         }
     }
 
-    /** The rest of the timeout, which is that of the write after its trial. */
+    /** The rest of the timeout. A write with a trial gets the whole timeout, which begins after the trial. */
     public Duration timeLeft() {
         return trial != null ? timeout.whole() : timeout.left();
     }
