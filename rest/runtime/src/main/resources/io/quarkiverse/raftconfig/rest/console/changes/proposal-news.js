@@ -42,7 +42,7 @@ export class ProposalNews extends Part {
             ...ended.map((it) => ({
                 ...it,
                 outcome: it.end.outcome,
-                reason: /^rejected: (.*)/s.exec(it.end.comment ?? '')?.[1],
+                reason: it.end.outcome === 'rejected' ? it.end.cause?.reason : undefined,
             })),
         ].map((it) => ({ ...it, id: `${it.revision} ${it.outcome}` }));
     }

@@ -32,7 +32,7 @@ import { followTrial } from './trial.js';
  * @property {number} revision
  * @property {string} by
  * @property {string[]} names of its properties
- * @property {{ outcome: string, by: string, at: string, comment: string | null }} end
+ * @property {{ outcome: string, by: string, at: string, cause?: import('../history/causes.js').Cause }} end
  */
 
 /** Reads the open proposals, shows them, and approves or removes them. */

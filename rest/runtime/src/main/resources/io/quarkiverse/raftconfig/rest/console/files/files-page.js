@@ -16,8 +16,6 @@ import { formatOf, lineHint } from './file-formats.js';
 /** @type {Record<string, string>} */
 const FORMATS = { properties: 'text/plain', yaml: 'application/yaml', json: 'application/json' };
 
-/** In the comment of an import with a source, as the class `ImportSource` of the server writes it. */
-const MARK = /(?:^|: )imported from (\S+)(?: at \S+)? \(\d+ propert(?:y|ies)\)/;
 const BY_HAND_MAX = 20;
 const OPTIONS = /** @type {const} */ (['skip', 'keepSecrets', 'keepLogLevels', 'rejectUnused']);
 
@@ -378,8 +376,8 @@ export class FilesPage extends Part {
         const listed = new Set(drift.map(({ name }) => name));
         const overwritten = changes
             .map(({ name }) => properties.get(name))
-            .filter(({ name, revision, comment }) => revision > 0 && !listed.has(name) && !MARK.test(comment ?? ''));
-        const sources = new Set(properties.stored.flatMap(({ comment }) => MARK.exec(comment ?? '')?.[1] ?? []));
+            .filter(({ name, revision, importedFrom }) => revision > 0 && !listed.has(name) && !importedFrom);
+        const sources = new Set(properties.stored.flatMap(({ importedFrom }) => importedFrom ?? []));
         if (overwritten.length === 0) {
             // Somebody may have removed by hand what now looks new.
             const mayRestore = sources.size > 0 && !sources.has(source) && changes.some(({ type }) => type === 'NEW');

@@ -8,11 +8,11 @@ import { Part } from '../part.js';
 import { changeList, planList } from '../widgets/change-list.js';
 import { afterPause } from '../widgets/forms.js';
 import { visible } from '../widgets/hidden-characters.js';
-import { author, links, person, triedMark, value } from '../widgets/labels.js';
+import { author, causeMarks, links, person, triedMark, value } from '../widgets/labels.js';
 import { sides } from '../widgets/text-difference.js';
 import { day, time } from '../widgets/times.js';
+import { operationOf, shownComment } from './causes.js';
 import { NameSearch } from './name-search.js';
-import { rollbackMark, rollbackOf } from './rollbacks.js';
 
 /**
  * @typedef {import('../widgets/change-list.js').Change} Change
@@ -21,6 +21,7 @@ import { rollbackMark, rollbackOf } from './rollbacks.js';
  * @property {string} by
  * @property {string} at
  * @property {string | null} comment
+ * @property {import('./causes.js').Cause} [cause] missing if the node has an earlier version
  * @property {Change[]} changes
  * @property {import('../widgets/change-list.js').PlanEvent[]} [plans] only in the history, not in the events of a watch
  * @property {boolean} [byLeader] as `plans`
@@ -354,9 +355,9 @@ export class HistoryPage extends Part {
 
     /** @param {Revision} made */
     #entry(made) {
-        const { revision, proposal } = made;
+        const { revision, proposal, cause } = made;
         // After a stop of all nodes, the leader stores plans again, with the time that is left.
-        const isResumed = made.byLeader && made.plans?.every(({ event }) => event === 'PLANNED');
+        const isResumed = cause?.kind === 'plan-shortening';
         const plans = isResumed
             ? made.plans?.map((plan) => ({ ...plan, event: /** @type {const} */ ('RESUMED') }))
             : made.plans;
@@ -368,12 +369,11 @@ export class HistoryPage extends Part {
             ? made.changes.map((it) => ({ ...it, ends: properties.endOf(it.name, revision) }))
             : made.changes;
         const newest = this.app.properties.revision;
-        const rollback = rollbackOf(made.comment);
         // The comment of a revision that drops plans only repeats their reason.
-        const comment = plans?.some((it) => it.reason) ? null : (rollback ?? made).comment;
-        return html`<li class=${rollback ? 'rollback' : ''}>
+        const comment = cause?.kind === 'plan-drop' ? null : shownComment(made);
+        return html`<li class=${operationOf(cause)?.kind === 'rollback' ? 'rollback' : ''}>
             <p class="head">
-                <b>${author(made)}</b> ${time(made.at)} ${triedMark(this.#tried.has(revision))} ${rollbackMark(rollback)}
+                <b>${author(made)}</b> ${time(made.at)} ${triedMark(this.#tried.has(revision))} ${causeMarks(cause)}
                 <span class="muted">${t('revision', { revision })}</span>
             </p>
             ${comment ? html`<p><q>${visible(comment)}</q></p>` : nothing}

@@ -9,29 +9,12 @@ import { withoutPrefix } from '../model/names.js';
 import { Part } from '../part.js';
 import { visible } from '../widgets/hidden-characters.js';
 import { problem, some } from '../widgets/labels.js';
+import { rollbackComment } from './causes.js';
 
 /**
  * @typedef {import('../widgets/change-list.js').Change} Change
  * @typedef {Pick<import('../changes/review-dialog.js').Plan, 'title' | 'action' | 'comment'>} Wording
  */
-
-/** The store marks a rollback only in its comment. The server may put an approval or an exemption in front. */
-const MARK = 'Rollback to revision ';
-const MARKED = new RegExp(`^((?:proposed by .*?: |without approval: |without a trial: )*)${MARK}(\\d+)(?:: (.*))?$`, 's');
-
-/**
- * @param {string | null} comment of a revision
- * @returns {{ toRevision: number, comment: string } | undefined} with the rest of the comment; undefined for another change
- */
-export function rollbackOf(comment) {
-    const [, before, revision, why] = MARKED.exec(comment ?? '') ?? [];
-    return revision ? { toRevision: Number(revision), comment: why ? before + why : before.slice(0, -2) } : undefined;
-}
-
-/** @param {ReturnType<typeof rollbackOf>} rollback */
-export function rollbackMark(rollback) {
-    return rollback ? html`<span class="changed">${t('rolledBack', { revision: rollback.toRevision })}</span>` : nothing;
-}
 
 /** The dialogs that undo a revision, or go back to one. Each begins with a dry run, and says what will happen. */
 export class Rollbacks extends Part {
@@ -132,8 +115,7 @@ export class Rollbacks extends Part {
                 checked: changes,
                 apply: async (why, { skipsApproval }) => {
                     const query = { approval: skipsApproval ? 'none' : undefined };
-                    // Without a reason, the server writes the same words.
-                    const body = { ...target, comment: why && `${MARK}${target.toRevision}: ${why}` };
+                    const body = { ...target, comment: why && rollbackComment(target.toRevision, why) };
                     const current = { 'If-Match': await this.app.renewed(seen) };
                     await this.app.done(await api.write('POST', 'rollbacks', { query, body, headers: current }));
                     this.app.plans.read().catch(() => {}); // They are read again soon.

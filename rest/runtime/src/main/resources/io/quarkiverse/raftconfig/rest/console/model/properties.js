@@ -13,6 +13,7 @@ import { byName, indexed, MP_REST, profiled, profileOf } from './names.js';
  * @property {string} modifiedBy
  * @property {string} modifiedAt
  * @property {string | null} comment
+ * @property {string} [importedFrom] the source of the import that made the last change
  * @property {Planned} [planned] what is planned for this property, or, with another name, what this one stores for that one
  *
  * @typedef {object} Planned a change that begins later, or the end of one
@@ -167,9 +168,11 @@ export class Properties {
 
     /** @param {import('../history/history-page.js').Revision} made */
     apply(made) {
-        const { revision, by: modifiedBy, at: modifiedAt, comment } = made;
+        const { revision, by: modifiedBy, at: modifiedAt, comment, cause } = made;
+        const { source: importedFrom } = cause?.of ?? cause ?? {};
+        const last = { revision, modifiedBy, modifiedAt, comment, ...(importedFrom && { importedFrom }) };
         for (const change of made.changes) {
-            this.set(change.name, change.type === 'REMOVE' ? null : { ...change, revision, modifiedBy, modifiedAt, comment });
+            this.set(change.name, change.type === 'REMOVE' ? null : { ...change, ...last });
         }
         this.#changed(revision);
     }

@@ -3,7 +3,7 @@ import { keyed } from '../lit/directives/keyed.js';
 import { conflict } from '../changes/conflict.js';
 import { changeOf } from '../changes/drafts.js';
 import { approvalNote, effects } from '../changes/effects.js';
-import { rollbackMark, rollbackOf } from '../history/rollbacks.js';
+import { shownComment } from '../history/causes.js';
 import { allowed } from '../language/constraints.js';
 import { t } from '../language/texts.js';
 import { profiled } from '../model/names.js';
@@ -13,7 +13,7 @@ import { Part } from '../part.js';
 import { changeList } from '../widgets/change-list.js';
 import { afterPause, whyField } from '../widgets/forms.js';
 import { hasHidden, visible } from '../widgets/hidden-characters.js';
-import { author, problem, reason, triedMark, value } from '../widgets/labels.js';
+import { author, causeMarks, problem, reason, triedMark, value } from '../widgets/labels.js';
 import { time } from '../widgets/times.js';
 import { buildUses, readBuildUses } from './build-uses.js';
 import { flagControls } from './flag-controls.js';
@@ -427,10 +427,8 @@ export class PropertyView extends Part {
 
 /** @param {any} made a revision in the history of a property */
 function headline(made) {
-    const rollback = rollbackOf(made.comment);
     return html`<p>
-        <b>${author(made)}</b> ${time(made.at)}${reason((rollback ?? made).comment)} ${triedMark(made.tried)}
-        ${rollbackMark(rollback)}
+        <b>${author(made)}</b> ${time(made.at)}${reason(shownComment(made))} ${triedMark(made.tried)} ${causeMarks(made.cause)}
     </p>`;
 }
 

@@ -1,4 +1,5 @@
 import { html, nothing } from '../lit/lit-html.js';
+import { causeTexts } from '../history/causes.js';
 import { t } from '../language/texts.js';
 import { withoutPrefix } from '../model/names.js';
 import { addressOf } from '../navigation/address.js';
@@ -14,6 +15,11 @@ export function person(by) {
 /** @param {{ by: string, byLeader?: boolean }} made a revision */
 export function author({ by, byLeader }) {
     return byLeader ? t(by ? 'leaderFor' : 'theLeader', { by }) : person(by);
+}
+
+/** @param {import('../history/causes.js').Cause} [cause] of a revision */
+export function causeMarks(cause) {
+    return causeTexts(cause).map((text) => html`<span class="changed">${visible(text)}</span> `);
 }
 
 /** @param {boolean | undefined} wasTried */

@@ -1,0 +1,68 @@
+import { t } from '../language/texts.js';
+
+/**
+ * @typedef {object} Cause the operation that made a revision, as the store has recorded it
+ * @property {string} kind
+ * @property {number} [revision] that a rollback restores, or that an undo takes back
+ * @property {string} [source] of an import
+ * @property {string} [application] that was retired
+ * @property {string} [proposer]
+ * @property {string} [reason] for a rejection
+ * @property {Cause} [of] what was proposed or approved
+ */
+
+/**
+ * The operation that has changed the properties, also if it needed an approval.
+ *
+ * @param {Cause} [cause] missing if the node has an earlier version
+ */
+export function operationOf(cause) {
+    return cause?.kind === 'approval' ? cause.of : cause;
+}
+
+/**
+ * The texts that name a cause. The history has lines of their own for plans and for open proposals.
+ *
+ * @param {Cause} [cause]
+ * @returns {string[]}
+ */
+export function causeTexts(cause) {
+    const { revision = 0, source, application = '', proposer = '' } = cause ?? {};
+    switch (cause?.kind) {
+        case 'rollback':
+            return [t('cause.rollback', { revision })];
+        case 'undo':
+            return [t('cause.undo', { revision })];
+        case 'import':
+            return [source ? t('cause.importFrom', { source }) : t('cause.import')];
+        case 'retirement':
+            return [t('cause.retirement', { application })];
+        case 'approval':
+            return [t('cause.approval', { by: proposer || t('someone') }), ...causeTexts(cause.of)];
+        default:
+            return [];
+    }
+}
+
+/**
+ * The comment of a rollback. Below feature level 9, the store recognizes a rollback only by these first words.
+ *
+ * @param {number} toRevision
+ * @param {string} [why]
+ */
+export function rollbackComment(toRevision, why) {
+    return `Rollback to revision ${toRevision}${why ? `: ${why}` : ''}`;
+}
+
+/**
+ * The comment of a revision, without the words that only repeat the mark of a rollback.
+ *
+ * @param {{ comment: string | null, cause?: Cause }} made
+ */
+export function shownComment({ comment, cause }) {
+    const repeated = cause?.kind === 'rollback' ? rollbackComment(cause.revision ?? 0) : undefined;
+    if (repeated === undefined || comment === null) {
+        return comment;
+    }
+    return comment === repeated ? null : comment.startsWith(`${repeated}: `) ? comment.slice(repeated.length + 2) : comment;
+}
