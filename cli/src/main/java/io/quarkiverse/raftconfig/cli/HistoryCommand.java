@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.ChangeLines;
 import io.quarkiverse.raftconfig.cli.report.ValueFormat;
 import io.quarkiverse.raftconfig.cli.terminal.Table;
 import picocli.CommandLine.Command;
@@ -100,10 +101,11 @@ final class HistoryCommand implements Runnable {
         }
     }
 
-    /** In the history of one property, a revision is also its change. */
+    /** The cause comes first. In the history of one property, the revision itself has the fields of the change. */
     private List<String> changes(Json revision, Json history) {
         List<Json> changes = name == null ? revision.list("changes") : List.of(revision.with("name", history.at("name")));
-        List<String> lines = new ArrayList<>(changes.stream().map(it -> switch (it.text("type")) {
+        List<String> lines = new ArrayList<>(ChangeLines.ofCause(revision.at("cause")));
+        lines.addAll(changes.stream().map(it -> switch (it.text("type")) {
             case "REMOVE" -> "- " + it.text("name") + ": " + ValueFormat.oldCell(it);
             case "NEW" -> "+ " + it.text("name") + ": " + ValueFormat.cell(it);
             default -> "~ " + it.text("name") + ": " + ValueFormat.oldCell(it) + " -> " + ValueFormat.cell(it);

@@ -7,13 +7,15 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code history} selects changes by their time and their author. */
+/** {@code history} selects changes by their time and their author, and shows their causes. */
 class HistoryTest {
     @AutoClose
     private final FakeStore store = new FakeStore();
@@ -42,6 +44,29 @@ class HistoryTest {
         String table = user.run("history", "x", "--by", "ANN", "--since", "2026-12-27", "--limit", "3").success();
 
         assertThat(table.lines().skip(1).map(it -> it.substring(0, 1))).containsExactly("4", "3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+            "{'kind':'rollback','revision':3}|rollback to revision 3", "{'kind':'undo','revision':4}|undo of revision 4",
+            "{'kind':'import'}|import", "{'kind':'import','source':'git','commit':'1a'}|import from git at 1a",
+            "{'kind':'retirement','application':'orders'}|retirement of orders",
+            "{'kind':'approval','proposer':'bob','of':{'kind':'undo','revision':4}}|approval of a proposal by bob;undo of revision 4" })
+    void theCauseComesBeforeTheChanges(String cause, String lines) {
+        assertThat(changeColumn("'cause':" + cause)).containsExactly((lines + ";+ x: 1").split(";"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "'cause':{'kind':'change'},", "'cause':{'kind':'of-a-later-version'},", "" })
+    void aCommentIsNeverShownAsTheCause(String cause) {
+        assertThat(changeColumn(cause + "'comment':'Rollback to revision 3'")).containsExactly("+ x: 1");
+    }
+
+    private List<String> changeColumn(String fields) {
+        store.answer(json("{'name':'x','revisions':[" + change(5, "ann", 29).replace("{", "{" + fields + ",") + "]}"));
+        List<String> table = user.run("history", "x").success().lines().toList();
+        int start = table.get(0).indexOf("CHANGE");
+        return table.stream().skip(1).map(it -> it.substring(start).split("  ", 2)[0]).toList();
     }
 
     private static String change(int revision, String by, int day) {

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.cli.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.cli.client.Json;
 
@@ -130,7 +131,25 @@ public final class ChangeLines {
         lines.add(kind + " " + revision.text("revision") + (revision.text("by").isEmpty() ? "" : " by " + revision.text("by"))
                 + " at " + ValueFormat.time(revision.text("at"))
                 + (revision.has("comment") ? ": " + ValueFormat.quoted(revision.text("comment")) : ""));
+        lines.addAll(ofCause(revision.at("cause")));
         revision.list("changes").forEach(it -> lines.add(of(it)));
         return lines;
+    }
+
+    /**
+     * Names the operation that made a revision. Returns no line for a plain change, for a kind that this version does not know,
+     * and for a store of an earlier version. Plans and proposals have lines of their own.
+     */
+    public static List<String> ofCause(Json cause) {
+        return switch (cause.text("kind")) {
+            case "import" -> List.of("import" + (cause.has("source") ? " from " + cause.text("source") : "")
+                    + (cause.has("commit") ? " at " + cause.text("commit") : ""));
+            case "rollback" -> List.of("rollback to revision " + cause.text("revision"));
+            case "undo" -> List.of("undo of revision " + cause.text("revision"));
+            case "retirement" -> List.of("retirement of " + cause.text("application"));
+            case "approval" -> Stream.concat(Stream.of("approval of a proposal by " + cause.text("proposer")),
+                    ofCause(cause.at("of")).stream()).toList();
+            default -> List.of();
+        };
     }
 }
