@@ -186,7 +186,7 @@ final class CommandContext {
         return new WriteReport(remedies, application, new RestartAdvice(written));
     }
 
-    /** Standard input, for a file or a value. After that, it can't have the answer to a question. */
+    /** Standard input, to read a file or a value. After that, the command can't read the answer to a question from it. */
     InputStream takeInput() {
         hasReadInput = true;
         return terminal.in();
@@ -199,7 +199,7 @@ final class CommandContext {
                 () -> List.of("Saved" + (revision == null ? "" : " revision " + revision) + " to " + file + "."));
     }
 
-    /** For output that a script would take for complete. */
+    /** Fails if the output is incomplete, so that a script does not use a part of it. */
     void requirePrinted() {
         if (terminal.isClosed()) {
             throw incompleteOutput();

@@ -44,7 +44,10 @@ record NamedResourceSettings(List<String> prefixes) {
                 }, name -> false);
     }
 
-    /** If so, {@link #value} may return what Quarkus has ignored. */
+    /**
+     * Whether some of {@code settings} have the name with quotes, and others without. Quarkus then reads only one form, so
+     * {@link #value} may return a value that is not in use.
+     */
     boolean hasTwoForms(List<String> settings) {
         return prefixes.stream().filter(it -> isUsed(it, settings)).count() > 1;
     }
