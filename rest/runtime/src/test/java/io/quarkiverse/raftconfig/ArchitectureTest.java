@@ -8,8 +8,11 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -35,9 +38,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 
 /** Dependencies between packages. Each package names what it may import; what is not named is forbidden. */
@@ -321,12 +324,30 @@ class ArchitectureTest {
                         ours("runtime.uses"),
                         ours("health"))
                 .should().accessTargetWhere(DescribedPredicate.describe("internal names",
-                        (JavaAccess<?> access) -> access.getTargetOwner().isEquivalentTo(InternalNames.class)
+                        (JavaAccess<?> access) -> access.getTargetOwner().isEquivalentTo(RecordKind.class)
                                 || (access.getTargetOwner().isEquivalentTo(PublishedState.class)
                                         && !withoutNames.contains(access.getName()))
                                 || (access.getTargetOwner().isEquivalentTo(Proposal.class)
                                         && Set.of("changes", "stored", "removal").contains(access.getName()))))
                 .check(MAIN);
+    }
+
+    /** Other code asks {@link RecordKind}. The class files are searched, because ArchUnit does not see constants. */
+    @Test
+    void onlyTheKindsOfRecordsHaveThePrefixesOfInternalNames() throws IOException {
+        Pattern prefix = Pattern.compile("%(at|until|proposal)\\b|%[a-z]{3,}\\+");
+        Set<String> found = new TreeSet<>();
+        for (JavaClass type : MAIN) {
+            try (InputStream in = type.getSource().orElseThrow().getUri().toURL().openStream()) {
+                if (prefix.matcher(new String(in.readAllBytes(), StandardCharsets.ISO_8859_1)).find()) {
+                    found.add(type.getEnclosingClass().orElse(type).getSimpleName());
+                }
+            }
+        }
+        Set<String> kinds = Stream.of(RecordKind.class.getPermittedSubclasses()).map(it -> it.getNestHost().getSimpleName())
+                .collect(Collectors.toSet());
+
+        assertThat(found).filteredOn(it -> !kinds.contains(it)).containsExactly("Plans");
     }
 
     @Test

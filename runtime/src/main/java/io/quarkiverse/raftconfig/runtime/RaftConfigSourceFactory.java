@@ -9,7 +9,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbAvailability;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.SecretTypeCheck;
 import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
@@ -65,7 +65,7 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         Schema schema = Schema.of(Thread.currentThread().getContextClassLoader());
         ValidatedSettings settings = SettingsReader.read(context, launchMode);
         EmbeddedNode node = NodeStart.start(settings,
-                schema.declaredNames(InternalNames::propertyOf, settings.application().orElse(null)));
+                schema.declaredNames(RecordKind::propertyOf, settings.application().orElse(null)));
         RaftConfigHolder.set(node);
         // Before the source exists, so that the application never sees a value that is protected.
         security.reportsTo(node.nameRules());

@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.ScopeProjection;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -66,7 +66,7 @@ final class SecretTokenAuthority implements TokenAuthority {
     public void lacksKeyFor(TokenScope scope, String name) {
         if (loggedApplications.add(scope.application())) {
             RaftConfigLog.LOG.holdersNotServed(nodeId, scope.application(),
-                    PropertyName.printable(InternalNames.propertyOf(name)));
+                    PropertyName.printable(RecordKind.propertyOf(name)));
         }
     }
 }

@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
@@ -104,7 +104,7 @@ final class UnreadableSecrets implements LiveComponent {
         }
         Stream.concat(
                 state.committed().unreadable().stream().flatMap(name -> Stream.ofNullable(phase.node().state().find(name))),
-                pinned.stream().filter(it -> !InternalNames.contain(it.name()) && state.find(it.name()) == null))
+                pinned.stream().filter(it -> RecordKind.isProperty(it.name()) && state.find(it.name()) == null))
                 .filter(it -> wouldBeRead(it.name(), state))
                 .forEach(it -> reasons.put(it.name(), phase.embedded().encryption().whyUnreadable(it.value())));
         return reasons;

@@ -95,7 +95,7 @@ record ClusterRecovery(ToolArguments arguments, PrintStream out) {
                 + last.index() + ", including acknowledged writes.");
         out.println("  If you have the directory of another node, compare them. Recover from the one whose last entry has the "
                 + "highest term and, among equal terms, the highest index.");
-        if (StoredToken.wereIn(found.state().published())) {
+        if (StoredToken.KIND.wasIn(found.state().published())) {
             out.println("- Tokens that were created or withdrawn in those entries. Check the tokens that are listed above.");
         }
         if (found.uncommitted() > 0) {

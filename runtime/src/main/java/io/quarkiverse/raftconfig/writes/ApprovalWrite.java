@@ -12,11 +12,11 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -73,7 +73,7 @@ public final class ApprovalWrite extends WriteKind {
     /** An approved retirement also removes tokens and webhooks, which need no check. */
     @Override
     Stream<Change> checkedInternal(Write write) {
-        return write.internal().stream().filter(it -> !InternalNames.isTokenOrWebhook(it.name()));
+        return write.internal().stream().filter(it -> RecordKind.of(it.name()).isAboutProperty());
     }
 
     @Override
@@ -105,7 +105,7 @@ public final class ApprovalWrite extends WriteKind {
                 state.narrowedTo(PropertyOwners.ofAll(proposal.names())));
         // The removal of an absent property is not in the history.
         return CompletedWrite.repeated(revision,
-                proposal.changes().stream().map(Change::name).filter(it -> !InternalNames.contain(it))
+                proposal.changes().stream().map(Change::name).filter(RecordKind::isProperty)
                         .map(it -> made.getOrDefault(it, new Outcome.Result(it, null, false))).toList());
     }
 }

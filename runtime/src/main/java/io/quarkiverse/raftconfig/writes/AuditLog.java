@@ -15,10 +15,7 @@ import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Plans;
-import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.StoredToken;
-import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.smallrye.mutiny.Uni;
 
 /**
@@ -123,16 +120,7 @@ public final class AuditLog {
     }
 
     private static String what(String name, boolean isRemoved) {
-        if (StoredToken.isStored(name)) {
-            return "withdraw the token " + StoredToken.idIn(name);
-        } else if (StoredWebhook.isStored(name)) {
-            return "remove the webhook " + StoredWebhook.idIn(name);
-        } else if (Proposal.isStored(name)) {
-            return (isRemoved ? "end the proposal for " : "propose a change of ")
-                    + Plans.nameOf(Proposal.nameOf(name));
-        }
-        return Plans.isPlan(name) ? (isRemoved ? "end the plan for " : "plan a change of ") + Plans.nameOf(name)
-                : (isRemoved ? "remove " : "put ") + name;
+        return RecordKind.of(name).describeChange(name, isRemoved);
     }
 
     /** @param what a change other than a write of properties, such as a change of the members */

@@ -70,11 +70,11 @@ record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
     private static int levelNeededFor(PublishedState state) {
         if (state.history().isUneven()) {
             return Features.SHARES;
-        } else if (StoredWebhook.wereIn(state)) {
+        } else if (StoredWebhook.KIND.wasIn(state)) {
             return Features.WEBHOOKS;
         } else if (state.secretMarks().storedCount() > 0) {
             return Features.SECRET_MARKS;
-        } else if (StoredToken.wereIn(state)) {
+        } else if (StoredToken.KIND.wasIn(state)) {
             return Features.APPLICATION_TOKENS;
         } else if (Plans.areOfState(state)) {
             return Features.PLANS_OF_STATE;

@@ -26,9 +26,9 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedExceptions;
@@ -61,11 +61,11 @@ final class CheckRequests {
         Transaction transaction = write.transaction();
         boolean comparesFail = comparesFail(transaction, context);
         List<Change> changes = Stream.concat((comparesFail ? transaction.otherwise() : transaction.changes()).stream(),
-                write.internal().stream().filter(it -> Plans.isPlan(it.name()))).toList();
+                write.internal().stream().filter(it -> Plans.KIND.has(it.name()))).toList();
         List<Change> otherwise = comparesFail ? transaction.changes() : transaction.otherwise();
         // The applications get only the name of a plan, not its value.
         SortedSet<String> hidden = Stream.concat(changes.stream(), otherwise.stream()).map(Change::name)
-                .filter(name -> InternalNames.contain(name) || (isSecret.test(name) && !isCheckedUrl(name, write, context)))
+                .filter(name -> !RecordKind.isProperty(name) || (isSecret.test(name) && !isCheckedUrl(name, write, context)))
                 .collect(Collectors.toCollection(TreeSet::new));
         return new CheckRequest(topic, context.stored().revision(), sent(changes, hidden, isSecret),
                 sent(otherwise, hidden, isSecret),

@@ -26,10 +26,10 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Command;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
@@ -150,7 +150,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
     private void requireNoSecret(Change change, Predicate<String> isStillSecret) {
         if (change.value() != null && (writer.get().validator().names().isSecret(change.name(), change.value())
                 || isStillSecret.test(change.name()))) {
-            throw refused(PropertyName.printable(InternalNames.propertyOf(change.name()))
+            throw refused(PropertyName.printable(RecordKind.propertyOf(change.name()))
                     + " is secret, and followers can't write secrets. Write it through a member");
         }
     }
@@ -158,7 +158,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
     private void require(String stored) {
         // A plan counts as the property that it changes.
         String name = Plans.nameOf(stored);
-        String shown = PropertyName.printable(InternalNames.propertyOf(stored));
+        String shown = PropertyName.printable(RecordKind.propertyOf(stored));
         NameRules names = writer.get().validator().names();
         if (!names.isCovered(name, it -> prefixes.stream().anyMatch(prefix -> ParsedName.isBelow(prefix, it)))) {
             // The holder of a token gets here only with its own names, and must not learn those of others.

@@ -18,7 +18,7 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
@@ -90,7 +90,7 @@ public final class DriftSearch {
             String name = change.name();
             Property present = marks.now.properties().get(name);
             PlannedChange plan = plans.get(name);
-            if (InternalNames.contain(name) || hasValue(present, change.value())) {
+            if (!RecordKind.isProperty(name) || hasValue(present, change.value())) {
                 continue;
             }
             if (plan != null && !marks.source.hasMarked(plan.comment())) {

@@ -199,7 +199,7 @@ public final class DuePlans {
     }
 
     private synchronized void postpone(NextPlanStep due) {
-        due.transaction().changes().stream().map(Transaction.Change::name).filter(Plans::isPlan).forEach(postponed::add);
+        due.transaction().changes().stream().map(Transaction.Change::name).filter(Plans.KIND::has).forEach(postponed::add);
         written(due);
     }
 

@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Finds the marks of an {@link ImportSource} in one state, and decides which ones its next import leaves. */
@@ -82,7 +82,7 @@ public final class ImportSourceMarks {
         List<Change> confirmed = new ArrayList<>(possible.stream().filter(it -> !isMarked(stored(it))).toList());
         List<Change> all = Stream.concat(changes.stream(), confirmed.stream()).toList();
         long count = markedIn(now).count() - all.stream().filter(it -> isMarked(stored(it))).count()
-                + all.stream().filter(it -> it.value() != null && !InternalNames.contain(it.name())).count()
+                + all.stream().filter(it -> it.value() != null && RecordKind.isProperty(it.name())).count()
                 + kept.stream().filter(ImportDrift::isAbsent).count();
 
         // The count must outlast the history, and the removal of the properties that this import adds.

@@ -6,10 +6,10 @@ import java.util.List;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedExceptions;
@@ -25,7 +25,7 @@ public record NextStartRule(ApplicationChecks values) {
     private static final String AFTER_ENDS = ". This concerns the time after the planned end of a temporary value";
 
     boolean mayReject(Write write) {
-        return write.changes().stream().filter(it -> !InternalNames.contain(it.name())).anyMatch(values::mayPreventNextStart);
+        return write.changes().stream().filter(it -> RecordKind.isProperty(it.name())).anyMatch(values::mayPreventNextStart);
     }
 
     /** May block. */
@@ -81,7 +81,7 @@ public record NextStartRule(ApplicationChecks values) {
      */
     public List<CodedViolation> problems(List<Change> changes, boolean isTemporary, DecryptedState state) {
         List<CodedViolation> now = values.problemsOfNextStart(
-                changes.stream().filter(it -> !InternalNames.contain(it.name())).toList(), state.after(List.of()));
+                changes.stream().filter(it -> RecordKind.isProperty(it.name())).toList(), state.after(List.of()));
         List<Change> ends = !now.isEmpty() || isTemporary ? List.of()
                 : state.plans().stream().filter(it -> it.kind() == PlannedChange.Kind.END)
                         .map(it -> new Change(it.name(), it.value(), Expectation.none())).toList();

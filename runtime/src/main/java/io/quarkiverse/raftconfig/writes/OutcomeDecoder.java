@@ -16,11 +16,11 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** The reverse of {@link CommandEncoder}: turns the outcome of a command into the result of the write that the caller meant. */
@@ -68,7 +68,7 @@ final class OutcomeDecoder {
     /** Those of properties only. */
     private static List<Outcome.Result> results(Write write, Outcome.Applied outcome, WriteContext before) {
         if (!write.schedule().isLater() || !outcome.tellsAll()) {
-            return outcome.results().stream().filter(it -> !InternalNames.contain(it.name())).toList();
+            return outcome.results().stream().filter(it -> RecordKind.isProperty(it.name())).toList();
         }
         Map<String, Property> plans = new HashMap<>();
         outcome.results().stream().map(Outcome.Result::property).filter(Objects::nonNull)

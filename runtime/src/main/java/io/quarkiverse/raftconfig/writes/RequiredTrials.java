@@ -47,7 +47,7 @@ public record RequiredTrials(WriteValidator validator) {
 
     /** Why {@code change} needs a trial that {@code write} does not have; null if it needs none. */
     public @Nullable CodedReason problem(Change change, Write write, ClientVisibleState state) {
-        boolean isPlan = Plans.isPlan(change.name());
+        boolean isPlan = Plans.KIND.has(change.name());
         if ((write.trial() != null && !isPlan) || write.is(Write.Option.WITHOUT_TRIAL) || !validator.needsTrial(change.name())
                 || isKnown(change, state)) {
             return null;

@@ -9,8 +9,8 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Restores a backup into an empty cluster. It has no single command: {@link BackupRestorer} sends it in parts. */
@@ -38,8 +38,8 @@ public final class RestoreWrite extends WriteKind {
         ValueDecrypter values = new ValueDecrypter(encryption);
         List<Change> changes = new ArrayList<>();
         for (Property property : backup.state().properties().values()) {
-            if (!InternalNames.isTokenOrWebhook(property.name())
-                    && (!Plans.isPlan(property.name()) || !encryption.isDamaged(property))) {
+            if (RecordKind.of(property.name()).isAboutProperty()
+                    && (!Plans.KIND.has(property.name()) || !encryption.isDamaged(property))) {
                 changes.add(new Change(property.name(), values.decrypt(property), Expectation.none()));
             }
         }

@@ -1,18 +1,13 @@
 package io.quarkiverse.raftconfig.writes;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.StoredToken;
-import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -25,19 +20,9 @@ public final class RetirementWrite extends WriteKind {
         this.application = application;
     }
 
-    /** A proposal that also has the names of others stays. */
     @Override
     Write withChanges(Write write, WriteContext context) {
-        PublishedState state = context.stored();
-        String prefix = ParsedName.withProfile(application, "");
-        List<Change> changes = new ArrayList<>();
-        state.properties().keySet().stream().filter(name -> Plans.nameOf(name).startsWith(prefix))
-                .forEach(name -> changes.add(new Change(name, null, Expectation.none())));
-        Proposal.in(state).stream().filter(it -> it.isBelow(prefix)).forEach(it -> changes.addAll(it.removal()));
-        StoredToken.in(state).stream().filter(it -> it.scope().application().equals(application))
-                .forEach(it -> changes.add(it.withdrawal()));
-        StoredWebhook.in(state).stream().filter(it -> application.equals(it.application()))
-                .forEach(it -> changes.addAll(it.removal()));
+        List<Change> changes = RecordKind.all().flatMap(kind -> kind.retirement(application, context.stored())).toList();
         if (changes.isEmpty()) {
             throw new RejectedWrite(RejectedWrite.Reason.NOT_FOUND, "The store has nothing of the application " + application);
         }
@@ -47,7 +32,7 @@ public final class RetirementWrite extends WriteKind {
     /** The removal of tokens, webhooks and proposals needs no check or approval. */
     @Override
     Stream<Change> checkedInternal(Write write) {
-        return write.internal().stream().filter(it -> Plans.isPlan(it.name()));
+        return write.internal().stream().filter(it -> Plans.KIND.has(it.name()));
     }
 
     @Override

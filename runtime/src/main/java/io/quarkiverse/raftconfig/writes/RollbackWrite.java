@@ -23,13 +23,14 @@ import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
+import io.quarkiverse.raftconfig.properties.state.RecordKind.OnRollback;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -65,12 +66,12 @@ public final class RollbackWrite extends WriteKind {
         Map<String, Property> sources = new HashMap<>();
         state.back(toRevision, prefix, Clocks.NOTHING_IS_OVER).stream().map(PropertyChange::after)
                 .filter(it -> it != null && EncryptedValue.isEncrypted(it.value()))
-                .sorted(Comparator.comparing(it -> Plans.isPlan(it.name()))).forEach(it -> sources.put(it.value(), it));
+                .sorted(Comparator.comparing(it -> Plans.KIND.has(it.name()))).forEach(it -> sources.put(it.value(), it));
         List<Change> changes = new ArrayList<>();
         ValueDecrypter values = new ValueDecrypter(context.encryption());
         for (PropertyChange change : storedChanges(context)) {
             Property then = change.after();
-            if (!Proposal.isStored(change.name())) {
+            if (RecordKind.of(change.name()).onRollback == OnRollback.RESTORED) {
                 String value = then == null ? null
                         : values.decrypt(sources.getOrDefault(then.value(), then));
                 // People must not undo a change that was approved just now.
@@ -127,8 +128,8 @@ public final class RollbackWrite extends WriteKind {
     /** Whether a {@link Rollback} would restore or end proposals, or give a property a value that is encrypted for a plan. */
     boolean needsTransaction(PublishedState state) {
         return state.back(toRevision, prefix, Clocks.NOTHING_IS_OVER).stream()
-                .anyMatch(it -> Proposal.isStored(it.name())
-                        || (Plans.isPlan(it.name()) && it.after() != null && EncryptedValue.isEncrypted(it.after().value())));
+                .anyMatch(it -> RecordKind.of(it.name()).onRollback == OnRollback.KEPT_BY_TRANSACTION
+                        || (Plans.KIND.has(it.name()) && it.after() != null && EncryptedValue.isEncrypted(it.after().value())));
     }
 
     private Rollback command(Transaction asked) {
@@ -157,7 +158,7 @@ public final class RollbackWrite extends WriteKind {
                         : new PropertyChange(it.name(), it.before(), SecretWrites.withheld(it.after())))
                 .toList();
         Revision preview = new Revision(done.revision(), "", before.now().wall(), null, changes);
-        return CompletedWrite.of(done, InternalNames.without(changes), PlanEvent.in(preview, before.now().logMillis()));
+        return CompletedWrite.of(done, ClientVisibleState.visible(changes), PlanEvent.in(preview, before.now().logMillis()));
     }
 
     private static CompletedWrite resultOf(Outcome.RolledBack outcome, ClientVisibleState after) {

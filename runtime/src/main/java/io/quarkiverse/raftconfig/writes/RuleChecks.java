@@ -8,9 +8,9 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
@@ -120,21 +120,21 @@ record RuleChecks(WriteValidator validator, SecretReaders secretReaders, RetryDe
     }
 
     void refuseReservedNames() {
-        if (!InternalNames.areIn(write.changes())) {
+        if (RecordKind.areProperties(write.changes())) {
             return;
         }
         // The name of a token is rejected as an invalid one.
         List<String> names = write.changes().stream().map(Change::name)
-                .filter(it -> InternalNames.contain(it) && !InternalNames.isTokenOrWebhook(it))
+                .filter(it -> !RecordKind.isProperty(it) && RecordKind.of(it).isAboutProperty())
                 .toList();
         if (write.origin() == Write.Origin.HTTP) {
-            WriteErrors.refuse(names.stream().filter(Proposal::isStored)
+            WriteErrors.refuse(names.stream().filter(Proposal.KIND::has)
                     .map(it -> ReasonCode.NAME_OF_PROPOSAL.of().at(PropertyName.printable(it)))
                     .toList());
         }
         if (!write.kind().mayListPlans()) {
             WriteErrors.refuse(names.stream().map(it -> ReasonCode.NAME_RESERVED
-                    .of(PropertyName.printable(InternalNames.propertyOf(it))).at(PropertyName.printable(it)))
+                    .of(PropertyName.printable(RecordKind.propertyOf(it))).at(PropertyName.printable(it)))
                     .toList());
         }
     }

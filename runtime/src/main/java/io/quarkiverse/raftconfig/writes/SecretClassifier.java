@@ -14,9 +14,9 @@ import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
@@ -55,7 +55,7 @@ final class SecretClassifier {
             write.changes().stream().filter(it -> it.value() != null).map(Change::name).forEach(markedByWrite::add);
         }
         write.kind().valueSources(stored).filter(it -> EncryptedValue.isEncrypted(it.value()))
-                .forEach(it -> markedByWrite.add(InternalNames.propertyOf(it.name())));
+                .forEach(it -> markedByWrite.add(RecordKind.propertyOf(it.name())));
         this.revealed = write.is(Write.Option.NOT_SECRET) ? findRevealed() : Set.of();
     }
 
@@ -94,12 +94,12 @@ final class SecretClassifier {
 
     /** By its words or its declarations, or by a password in its value. */
     private boolean isSecretByRules(String name) {
-        return isSecretName(name) || withPasswords.contains(InternalNames.propertyOf(name));
+        return isSecretName(name) || withPasswords.contains(RecordKind.propertyOf(name));
     }
 
     /** True for a secret name, unless the stored and the new values are flags. A plan may keep the stored value. */
     boolean isSecretName(String name) {
-        return names.isSecret(name) && !staysFlag(InternalNames.propertyOf(name));
+        return names.isSecret(name) && !staysFlag(RecordKind.propertyOf(name));
     }
 
     private boolean staysFlag(String name) {
@@ -109,7 +109,7 @@ final class SecretClassifier {
 
     /** Whether {@code name} is secret regardless of {@code names.secret}: by {@code secret=true}, or by earlier values. */
     boolean isMarked(String name) {
-        String property = InternalNames.propertyOf(name);
+        String property = RecordKind.propertyOf(name);
         return (isStillSecret(name) || markedByWrite.contains(property)) && !revealed.contains(property);
     }
 
@@ -120,7 +120,7 @@ final class SecretClassifier {
 
     /** Whether {@code name} is secret because it, or a name that it can replace, has had an encrypted value. */
     boolean isStillSecret(String name) {
-        return stillSecret.computeIfAbsent(name, it -> isEncrypted(it) || hasMark(InternalNames.propertyOf(it)));
+        return stillSecret.computeIfAbsent(name, it -> isEncrypted(it) || hasMark(RecordKind.propertyOf(it)));
     }
 
     private boolean hasMark(String name) {

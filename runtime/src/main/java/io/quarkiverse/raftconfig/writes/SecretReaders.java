@@ -25,8 +25,8 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
-import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
+import io.quarkiverse.raftconfig.properties.state.RecordKind.OnRollback;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -121,8 +121,8 @@ record SecretReaders(Node node, WriteValidator validator) {
         SortedMap<Integer, SortedSet<String>> names = new TreeMap<>();
         for (PropertyChange change : changes) {
             EncryptedValue value = change.after() == null ? null : EncryptedValue.parse(change.after().value());
-            if (value != null && !Proposal.isStored(change.name())) {
-                names.computeIfAbsent(value.keyId(), id -> new TreeSet<>()).add(InternalNames.propertyOf(change.name()));
+            if (value != null && RecordKind.of(change.name()).onRollback == OnRollback.RESTORED) {
+                names.computeIfAbsent(value.keyId(), id -> new TreeSet<>()).add(RecordKind.propertyOf(change.name()));
             }
         }
         return names;

@@ -24,11 +24,11 @@ import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption.Choice;
 import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
+import io.quarkiverse.raftconfig.properties.state.RecordKind.Encryption;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -80,8 +80,9 @@ public record StoredSecrets(RetryingNodeClient nodeClient, WriteValidator valida
     private CompletableFuture<Void> requireReaders(EncryptionKey key, PublishedState state, Deadline deadline) {
 
         List<String> names = state.properties().values().stream()
-                .filter(it -> encryption().isUnprotected(it, key) && !StoredWebhook.isStored(it.name()))
-                .map(it -> InternalNames.propertyOf(it.name())).distinct().toList();
+                .filter(it -> encryption().isUnprotected(it, key)
+                        && RecordKind.of(it.name()).encryption != Encryption.OWN_SECRET)
+                .map(it -> RecordKind.propertyOf(it.name())).distinct().toList();
         if (acceptsUnreadable || names.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -129,13 +130,9 @@ public record StoredSecrets(RetryingNodeClient nodeClient, WriteValidator valida
 
     private String clear(Property property) {
         Property clear = encryption().clear(property);
-        if (clear == null && StoredWebhook.isStored(property.name())) {
-            throw RejectedWrite.conflict("The URL of the webhook " + StoredWebhook.idIn(property.name()) + " "
-                    + encryption().whyUnreadable(property.value())
-                    + ". If that key is lost, remove the webhook, and add it again");
-        } else if (clear == null) {
-            throw RejectedWrite.conflict(
-                    InternalNames.propertyOf(property.name()) + " " + encryption().whyUnreadable(property.value()));
+        if (clear == null) {
+            throw RejectedWrite.conflict(RecordKind.of(property.name()).describeUnreadable(property.name(),
+                    encryption().whyUnreadable(property.value())));
         }
         return clear.value();
     }

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
@@ -111,7 +111,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
     private static void refuse(List<Change> changes, Function<String, @Nullable CodedReason> problem) {
         List<CodedViolation> violations = new ArrayList<>();
         for (Change change : changes) {
-            String name = InternalNames.propertyOf(change.name());
+            String name = RecordKind.propertyOf(change.name());
             CodedReason why = change.value() == null ? null : problem.apply(name);
             if (why != null) {
                 violations.add(why.at(PropertyName.printable(name)));
@@ -145,7 +145,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
         // An application gets a placeholder for a secret that it can't read, so it may have to leave out some checks.
         boolean hasSecrets = write.concerned().stream().anyMatch(isSecret);
         // Applications are not asked about a plan that is restored or ended. They check its value when it begins.
-        SortedSet<String> missing = write.changes().stream().filter(it -> !InternalNames.contain(it.name()))
+        SortedSet<String> missing = write.changes().stream().filter(it -> RecordKind.isProperty(it.name()))
                 .filter(isSecret.negate()).map(Change::name)
                 .flatMap(name -> (hasSecrets ? checkResults.silentAbout(name) : checkResults.incompleteFor(name)).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -179,7 +179,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
     List<Change> tried() {
         // An import may have plans. There is nothing to try in them.
         return (write.kind().mayRepeatValues() ? withoutSameValues() : write.transaction().changes().stream())
-                .filter(it -> !InternalNames.contain(it.name()) && !needsRestart(it.name())).toList();
+                .filter(it -> RecordKind.isProperty(it.name()) && !needsRestart(it.name())).toList();
     }
 
     /** Whether no application could try the value. A check result can't lift a trial that the settings require. */

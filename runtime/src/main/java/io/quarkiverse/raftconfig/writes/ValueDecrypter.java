@@ -9,7 +9,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
@@ -31,7 +31,7 @@ final class ValueDecrypter {
         if (clear == null && unreadable.size() < VIOLATIONS_MAX) {
             unreadable.add(ReasonCode.KEY_UNAVAILABLE.of(
                     encryption.whyUnreadable(stored.value()))
-                    .at(PropertyName.printable(InternalNames.propertyOf(stored.name()))));
+                    .at(PropertyName.printable(RecordKind.propertyOf(stored.name()))));
         }
         return clear == null ? null : clear.value();
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -125,10 +125,10 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
 
     /** @param all may have internal names */
     Write changing(List<Change> all) {
-        List<Change> ofProperties = all.stream().filter(it -> !InternalNames.contain(it.name())).toList();
+        List<Change> ofProperties = all.stream().filter(it -> RecordKind.isProperty(it.name())).toList();
         return new Write(origin, kind, transaction.with(ofProperties, transaction.otherwise()),
-                all.stream().filter(it -> InternalNames.contain(it.name())).toList(), schedule, trial, rights, importSafeguards,
-                options, choices, timeout);
+                all.stream().filter(it -> !RecordKind.isProperty(it.name())).toList(), schedule, trial, rights,
+                importSafeguards, options, choices, timeout);
     }
 
     public boolean is(Option option) {
@@ -166,8 +166,8 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
     /** What the rules check: the changes, and what it stores in plans and proposals, all by the names of their properties. */
     List<Change> concerned() {
         List<Change> changes = changes();
-        return internal.isEmpty() && !InternalNames.areIn(changes) ? changes
-                : Stream.concat(changes.stream(), kind.checkedInternal(this)).map(InternalNames::meant).toList();
+        return internal.isEmpty() && RecordKind.areProperties(changes) ? changes
+                : Stream.concat(changes.stream(), kind.checkedInternal(this)).map(RecordKind::meant).toList();
     }
 
     /** Without values. */

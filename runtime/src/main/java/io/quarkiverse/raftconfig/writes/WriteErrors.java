@@ -8,8 +8,8 @@ import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -36,7 +36,7 @@ final class WriteErrors {
 
     /** For the compares that a plan or a proposal has added to a write. */
     static RevisionMismatch compareFailed(Transaction command, Outcome.Applied outcome) {
-        return new RevisionMismatch(InternalNames.propertyOf(command.compares().get(0).name()), outcome.revision());
+        return new RevisionMismatch(RecordKind.propertyOf(command.compares().get(0).name()), outcome.revision());
     }
 
     static Refused keyReused() {
@@ -51,7 +51,7 @@ final class WriteErrors {
     /** @throws RaftConfigException if the state has rejected {@code command} */
     static void throwIfRejected(Outcome outcome, StampedCommand command) {
         if (outcome instanceof Outcome.Mismatch mismatch) {
-            throw new RevisionMismatch(InternalNames.propertyOf(mismatch.name()), mismatch.currentRevision());
+            throw new RevisionMismatch(RecordKind.propertyOf(mismatch.name()), mismatch.currentRevision());
         } else if (outcome instanceof Outcome.Compacted compacted && command instanceof Rollback rollback) {
             throw new RevisionCompacted(rollback.toRevision(), compacted.oldestRevision());
         } else if (outcome instanceof Outcome.KeysExhausted) {

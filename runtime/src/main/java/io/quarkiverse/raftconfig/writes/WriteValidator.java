@@ -22,8 +22,8 @@ import io.quarkiverse.raftconfig.properties.name.RestClientHeaderNames;
 import io.quarkiverse.raftconfig.properties.name.StorableSettings;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
@@ -61,7 +61,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
 
     /** Why an import can't contain {@code change}; null if it can. */
     public @Nullable CodedReason problem(Change change) {
-        Change meant = InternalNames.meant(change);
+        Change meant = RecordKind.meant(change);
         try {
             checkSizes(meant);
         } catch (LimitExceeded e) {
@@ -83,7 +83,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
     }
 
     private static void addIfTooLong(List<CodedViolation> violations, String stored) {
-        String name = InternalNames.propertyOf(stored);
+        String name = RecordKind.propertyOf(stored);
         if (name.length() > PropertyName.BYTES_MAX && violations.size() < IMPORT_VIOLATIONS_MAX) {
             addIfAny(violations, name, PropertyName.problem(name));
         }
@@ -214,7 +214,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
 
     /** @throws LimitExceeded if a name or value is too large, or all are together */
     public void checkSizesOfImport(Stream<Change> changes) {
-        checkSizesOfMany("an import has ", changes.map(InternalNames::meant));
+        checkSizesOfMany("an import has ", changes.map(RecordKind::meant));
     }
 
     void checkSizesOfMany(String what, Stream<Change> changes) {

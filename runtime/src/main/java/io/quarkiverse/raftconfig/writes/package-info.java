@@ -6,7 +6,8 @@
  * A new kind of write is a subclass of {@link WriteKind}, such as {@link CancelPlanWrite}. A new rule is a constant of
  * {@link WriteRule}, and an entry in the {@link WritePolicy} of each kind that it concerns.
  * <p>
- * Tokens are not properties, so they have a way of their own: {@link TokenRules} and {@link TokenWriter}.
+ * A token is stored in the table of properties, but it is not about a property, so none of these rules applies to it. It is
+ * checked by {@link TokenRules} and written by {@link TokenWriter}.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.writes;

@@ -47,8 +47,8 @@ import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.rest.ApiResource;
@@ -151,7 +151,7 @@ public final class WiredNode {
         this.loop = loop;
         Schema schema = schema(deployment.declared());
         NameRules names = new NameRules(deployment.protectedNames(), NameRules.SECRET, deployment.tried(),
-                deployment.approved(), schema.declaredNames(InternalNames::propertyOf, deployment.name()));
+                deployment.approved(), schema.declaredNames(RecordKind::propertyOf, deployment.name()));
         encryption = new SecretEncryption(id(), keys, names, Map::of);
         stateProvider = new ApplicationStateProvider(node, encryption, loop::execute);
         List<String> profiles = List.of(deployment.name(), PROFILE);

@@ -20,13 +20,13 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.NextPlanStep;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
+import io.quarkiverse.raftconfig.properties.state.RecordKind.Encryption;
 import io.quarkiverse.raftconfig.properties.state.ScopeProjection;
 import io.quarkiverse.raftconfig.properties.state.StateDecrypter;
-import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -139,10 +139,11 @@ public final class SecretEncryption {
         };
     }
 
-    /** Whether only the application may read the value of {@code property}. */
+    /** Whether the value of {@code property} is secret: it is encrypted if the store has a key, and no client may read it. */
     public boolean isSecret(Property property) {
-        if (InternalNames.isTokenOrWebhook(property.name())) {
-            return StoredWebhook.isSecret(property.name());
+        RecordKind kind = RecordKind.of(property.name());
+        if (kind.encryption != Encryption.AS_PROPERTY) {
+            return kind.isOwnSecret(property.name());
         }
         return (names.isSecret(property.name(), property.value()) && !isOfFlag(property))
                 || EncryptedValue.isEncrypted(property.value());
@@ -150,7 +151,7 @@ public final class SecretEncryption {
 
     /** Also true for the plan or proposal of a flag. */
     private boolean isOfFlag(Property stored) {
-        Change meant = InternalNames.meant(new Change(stored.name(), stored.value(), Expectation.none()));
+        Change meant = RecordKind.meant(new Change(stored.name(), stored.value(), Expectation.none()));
         return names.isReadableFlag(meant.name(), meant.value());
     }
 
@@ -260,7 +261,7 @@ public final class SecretEncryption {
             value = keyring.decrypt(sent, stored.value());
         }
         // The leader reports the plans that it can't make.
-        if (value == null && !InternalNames.contain(stored.name()) && missingKeysLogged.add(keyOf(stored.value()))) {
+        if (value == null && RecordKind.isProperty(stored.name()) && missingKeysLogged.add(keyOf(stored.value()))) {
             RaftConfigLog.LOG.secretUnreadable(nodeId, stored.name(), whyUnreadable(stored.value()));
         }
         return value;
@@ -348,9 +349,10 @@ public final class SecretEncryption {
         EncryptionKey key = keyring.current();
         int unprotected = key == null ? 0
                 : (int) state.properties().values().stream().filter(it -> isUnprotected(it, key)).count();
-        // No application needs the secret of a webhook. The leader reports it if it can't read one.
+        // No application needs the own secret of a record, such as a webhook. The leader reports one that it can't read.
         Set<String> missing = state.properties().values().stream()
-                .filter(it -> !it.value().equals(EncryptedValue.WITHHELD) && !StoredWebhook.isStored(it.name()))
+                .filter(it -> !it.value().equals(EncryptedValue.WITHHELD)
+                        && RecordKind.of(it.name()).encryption != Encryption.OWN_SECRET)
                 .map(it -> EncryptedValue.parse(it.value()))
                 .filter(it -> it != null && !keyring.has(it.keyId())).map(it -> EncryptedValue.hex(it.keyId()))
                 .collect(Collectors.toCollection(TreeSet::new));

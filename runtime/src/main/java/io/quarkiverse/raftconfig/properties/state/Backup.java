@@ -102,9 +102,8 @@ public record Backup(String clusterId, String nodeId, long revision, long takenA
                 throw new MalformedStateException("a backup of revision " + revision + " with a state of revision "
                         + state.revision());
             }
-            // No rule of a restore checks these, and a member that can't read them serves no followers and sends no events.
-            StoredToken.in(state);
-            StoredWebhook.in(state);
+            // The rules of a restore check only the records that are about properties.
+            RecordKind.all().forEach(kind -> kind.checkBackup(state));
             return new Backup(clusterId, nodeId, revision, takenAtMillis, state);
         });
     }

@@ -25,8 +25,8 @@ import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 
 /**
- * The state without {@link InternalNames}, as clients get it: properties, plans, proposals and their history. Secrets are as
- * they are stored, except in a {@link DecryptedState}. Immutable.
+ * The state as clients get it: properties, plans, proposals and their history, without the internal names of a
+ * {@link RecordKind}. Secrets are as they are stored, except in a {@link DecryptedState}. Immutable.
  * <p>
  * A method that needs a revision which the history no longer has throws {@link RevisionCompacted}.
  */
@@ -53,7 +53,7 @@ public sealed class ClientVisibleState permits DecryptedState {
     }
 
     public @Nullable Property find(String name) {
-        return InternalNames.contain(name) ? null : stored.find(name);
+        return RecordKind.isProperty(name) ? stored.find(name) : null;
     }
 
     public Optional<Property> get(String name) {
@@ -64,7 +64,7 @@ public sealed class ClientVisibleState permits DecryptedState {
     public ConfigTable table() {
         ConfigTable cached = table;
         if (cached == null) {
-            cached = InternalNames.without(stored.revision(), stored.table.byName());
+            cached = ConfigTable.visible(stored.revision(), stored.table.byName());
             table = cached;
         }
         return cached;
@@ -82,7 +82,7 @@ public sealed class ClientVisibleState permits DecryptedState {
         if (known == null || !hadInternalNames) {
             return;
         }
-        TreePMap<String, Property> properties = InternalNames.persistent(known.properties());
+        TreePMap<String, Property> properties = known.persistent();
         for (String name : history.changedAfter(earlier.revision())) {
             Property property = find(name);
             properties = property == null ? properties.minus(name) : properties.plus(name, property);
@@ -153,7 +153,7 @@ public sealed class ClientVisibleState permits DecryptedState {
     /** As {@link History#find}. It has no changes if it only concerns plans, proposals, tokens or webhooks. */
     public @Nullable Revision findRevision(long revision) {
         Revision found = stored.history().find(revision);
-        return found == null ? null : InternalNames.without(found);
+        return found == null ? null : visible(found);
     }
 
     /** As {@link History#firstAfter}. */
@@ -163,23 +163,24 @@ public sealed class ClientVisibleState permits DecryptedState {
 
     /** The oldest first. */
     public List<Revision> revisionsAfter(long revision) {
-        return stored.history().after(revision).stream().map(InternalNames::without).toList();
+        return stored.history().after(revision).stream().map(ClientVisibleState::visible).toList();
     }
 
     /** As {@link History#newestFirst}, without those that only record the progress of webhooks. */
     public Stream<Revision> newestFirst() {
-        return stored.history().newestFirst().stream().filter(it -> !StoredWebhook.isProgress(it)).map(InternalNames::without);
+        return stored.history().newestFirst().stream().filter(it -> !RecordKind.isOnlyProgress(it))
+                .map(ClientVisibleState::visible);
     }
 
     /** As {@link History#of}. */
     public List<Revision> historyOf(String name) {
-        return InternalNames.contain(name) ? List.of() : stored.history().of(name);
+        return RecordKind.isProperty(name) ? stored.history().of(name) : List.of();
     }
 
     /** The names that were changed after {@code revision}, as far as the history shows. */
     public Set<String> changedAfter(long revision) {
         Set<String> names = new HashSet<>(stored.history().changedAfter(revision));
-        names.removeIf(InternalNames::contain);
+        names.removeIf(name -> !RecordKind.isProperty(name));
         return names;
     }
 
@@ -208,7 +209,7 @@ public sealed class ClientVisibleState permits DecryptedState {
 
     /** As {@link History#diff}. */
     public List<PropertyChange> diff(long from, long to, String prefix, Predicate<String> hidden) {
-        return InternalNames.without(stored.history().diff(from, to, prefix, hidden));
+        return visible(stored.history().diff(from, to, prefix, hidden));
     }
 
     /** The earliest first. */
@@ -298,7 +299,7 @@ public sealed class ClientVisibleState permits DecryptedState {
     /** The proposals that have ended, as far as the history goes back. The newest end is the first. */
     public Stream<Proposal.Ended> endedProposals() {
         return stored.history().newestFirst().stream().flatMap(end -> endedBy(end).stream()
-                .map(it -> new Proposal.Ended(it, InternalNames.without(end))));
+                .map(it -> new Proposal.Ended(it, visible(end))));
     }
 
     /** A retirement removes the other proposals of its application. Nobody has approved or rejected those. */
@@ -328,6 +329,19 @@ public sealed class ClientVisibleState permits DecryptedState {
     /** What the approval of {@code proposal} would change in this state. */
     public Proposal.Difference differenceOf(Proposal proposal) {
         return proposal.differenceFrom(stored);
+    }
+
+    /** {@code changes} without those of internal names. */
+    public static List<PropertyChange> visible(List<PropertyChange> changes) {
+        return changes.stream().allMatch(it -> RecordKind.isProperty(it.name())) ? changes
+                : changes.stream().filter(it -> RecordKind.isProperty(it.name())).toList();
+    }
+
+    /** The result may have no changes. */
+    private static Revision visible(Revision revision) {
+        List<PropertyChange> changes = visible(revision.changes());
+        return changes.size() == revision.changes().size() ? revision
+                : new Revision(revision.revision(), revision.by(), revision.at(), revision.comment(), changes);
     }
 
     /** Without values. */

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
 
 import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.Property;
@@ -22,6 +24,21 @@ public record ConfigTable(long revision, NavigableMap<String, Property> properti
     /** Only the properties whose name begins with {@code prefix}. */
     public ConfigTable below(String prefix) {
         return new ConfigTable(revision, below(prefix, properties));
+    }
+
+    /** The table that clients see of the {@code stored} records. */
+    static ConfigTable visible(long revision, TreePMap<String, Property> stored) {
+        return new ConfigTable(revision, without(stored, kind -> kind.visibility == RecordKind.Visibility.HIDDEN));
+    }
+
+    /** The {@code stored} records without the internal ones of these {@code kinds}. */
+    static TreePMap<String, Property> without(TreePMap<String, Property> stored, Predicate<RecordKind> kinds) {
+        return stored.minusAll(RecordKind.internalIn(stored, kinds).stream().map(Property::name).toList());
+    }
+
+    /** The properties as a persistent map. They are copied only if this table is a part of a state. */
+    TreePMap<String, Property> persistent() {
+        return properties instanceof TreePMap<String, Property> tree ? tree : TreePMap.from(properties);
     }
 
     /** The part of {@code all} whose names begin with {@code prefix}: no name has the largest character. */

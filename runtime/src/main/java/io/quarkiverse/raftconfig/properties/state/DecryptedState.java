@@ -68,7 +68,7 @@ public final class DecryptedState extends ClientVisibleState {
     TreePMap<String, Property> shown() {
         TreePMap<String, Property> all = shown;
         if (all == null) {
-            all = InternalNames.persistent(table().properties());
+            all = table().persistent();
             for (Property last : unreadable.values().stream().flatMap(it -> Stream.ofNullable(it.last)).toList()) {
                 all = all.plus(last.name(), last);
             }

@@ -119,7 +119,7 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
 
     /** Only removes the plans that this one makes. The history keeps the {@code reason}, and no author. */
     public NextPlanStep dropped(String reason) {
-        List<Change> removals = transaction.changes().stream().filter(it -> it.value() == null && Plans.isPlan(it.name()))
+        List<Change> removals = transaction.changes().stream().filter(it -> it.value() == null && Plans.KIND.has(it.name()))
                 .toList();
         return new NextPlanStep(null, new Transaction("", PlanEvent.commentFor(reason), null, removals), reason);
     }

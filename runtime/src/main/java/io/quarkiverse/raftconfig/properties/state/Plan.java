@@ -6,6 +6,7 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import io.quarkiverse.raftconfig.PlannedChange.Kind;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * A planned change as it is stored: as a property of a profile that no application has. So every version replicates, checks and
@@ -111,7 +113,7 @@ record Plan(String stored, String value, PlannedChange change, PlannedTime due, 
     static String nameOf(String name) {
         if (isOfState(name)) {
             int end = name.indexOf('.');
-            // The first one: a profile may contain another.
+            // The first "--" begins the profile, which may itself contain "--".
             int profile = name.indexOf("--");
             return profile < 0 || profile > end ? name.substring(end + 1) : "%" + name.substring(profile + 2);
         } else if (!isFormer(name)) {
@@ -140,12 +142,12 @@ record Plan(String stored, String value, PlannedChange change, PlannedTime due, 
                 + (expectsAbsence ? "-absent" : "") + ending(name);
     }
 
-    /** What a stored name ends with: the profile of {@code name}, and the rest of it. {@link #nameIn} is the reverse. */
+    /** The end of a stored name: the profile of {@code name}, and the rest of {@code name}. {@link #nameIn} is the reverse. */
     static String ending(String name) {
         return name.startsWith("%") ? "--" + name.substring(1) : "." + name;
     }
 
-    /** The name under which the state stores what a command calls {@code name}: its duration begins. Part of the format. */
+    /** The name that the state stores for {@code name}: a duration in it becomes the time of its end. Part of the format. */
     static String begun(String name, Clocks now) {
         if (!isOfState(name)) {
             return name;
@@ -194,7 +196,7 @@ record Plan(String stored, String value, PlannedChange change, PlannedTime due, 
                 && change.by().equals(earlier.change.by()) && due.millis() > 0 && earlier.due.millis() - due.millis() > 1_000;
     }
 
-    /** Whether nobody has changed the property since. */
+    /** Whether the property is unchanged since this plan was made. */
     boolean holds(PublishedState state) {
         if (former == null) {
             return true;
@@ -214,5 +216,34 @@ record Plan(String stored, String value, PlannedChange change, PlannedTime due, 
         return !madeAt.isBefore(change.at().plus(Former.SKEW_MAX)) || state.history().newestFirst().stream()
                 .filter(it -> it.revision() < change.revision()).flatMap(it -> it.changes().stream())
                 .anyMatch(it -> it.name().equals(stored) && it.type() == PropertyChange.Type.REMOVE);
+    }
+
+    /** An export leaves plans out, and has the value that follows a temporary one ({@link Plans#permanent}). */
+    static final class PlanKind extends RecordKind {
+        PlanKind() {
+            super(List.of(AT, UNTIL), Owner.OF_PROPERTY, Visibility.HIDDEN, Encryption.AS_PROPERTY, OnRollback.RESTORED,
+                    OnExport.LEFT_OUT, ForFollowers.AS_PROPERTY);
+        }
+
+        @Override
+        public boolean has(String name) {
+            return !nameOf(name).equals(name);
+        }
+
+        @Override
+        String propertyIn(String name) {
+            return nameOf(name);
+        }
+
+        @Override
+        public String describeChange(String name, boolean isRemoved) {
+            return (isRemoved ? "end the plan for " : "plan a change of ") + nameOf(name);
+        }
+
+        /** Plans are removed together with the properties. */
+        @Override
+        public Stream<Change> retirement(String application, PublishedState state) {
+            return Stream.empty();
+        }
     }
 }

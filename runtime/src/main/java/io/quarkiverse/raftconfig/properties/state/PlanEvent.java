@@ -46,7 +46,7 @@ public record PlanEvent(Type type, PlannedChange plan, long revision, Instant at
         Set<String> written = new HashSet<>();
         for (PropertyChange change : revision.changes()) {
             Property stored = change.after() == null ? change.before() : change.after();
-            Plan plan = stored != null && Plans.isPlan(change.name()) ? Plan.of(stored) : null;
+            Plan plan = stored != null && Plans.KIND.has(change.name()) ? Plan.of(stored) : null;
             if (plan == null) {
                 written.add(change.name());
             } else if (change.after() == null) {

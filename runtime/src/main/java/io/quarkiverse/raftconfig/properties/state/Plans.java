@@ -25,6 +25,8 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.state.RecordKind.OnExport;
+import io.quarkiverse.raftconfig.properties.state.RecordKind.OnRollback;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 
@@ -40,6 +42,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
  * expects that the plan is still there: then it can't make a change twice, or after somebody else has changed the property.
  */
 public final class Plans {
+    public static final RecordKind KIND = new Plan.PlanKind();
 
     private Plans() {
     }
@@ -78,7 +81,7 @@ public final class Plans {
 
     /** The change that {@code change} plans to begin; {@code change} itself if it plans no begin. */
     public static Change beginningNow(Change change) {
-        PlannedChange plan = change.value() == null || !isPlan(change.name()) ? null
+        PlannedChange plan = change.value() == null || !KIND.has(change.name()) ? null
                 : of(new Property(change.name(), change.value(), 1, 1, 1, "", Instant.EPOCH, null));
         return plan == null || plan.kind() != Kind.BEGIN ? change : new Change(plan.name(), plan.value(), Expectation.none());
     }
@@ -96,13 +99,8 @@ public final class Plans {
 
     /** As {@link Plan#nameAsSent}; also null if {@code stored} is not a plan. */
     public static @Nullable String nameAsSent(Property stored) {
-        Plan plan = isPlan(stored.name()) ? Plan.of(stored) : null;
+        Plan plan = KIND.has(stored.name()) ? Plan.of(stored) : null;
         return plan == null ? null : plan.nameAsSent(stored.modifiedAt());
-    }
-
-    /** Whether a property with this name stores a plan. */
-    public static boolean isPlan(String name) {
-        return !nameOf(name).equals(name);
     }
 
     /** Whether {@code command} plans something. Then its leader must know the log's time, by which durations count. */
@@ -171,12 +169,11 @@ public final class Plans {
     }
 
     /**
-     * The properties without those that store something else, and as they are after the planned ends: a file with temporary
-     * values would make them permanent.
+     * The properties for an export. Each has the value that follows its planned end, because an import of the file would make a
+     * temporary value permanent.
      */
     static ConfigTable permanent(long revision, TreePMap<String, Property> properties) {
-        TreePMap<String, Property> permanent = InternalNames
-                .persistent(InternalNames.without(revision, properties).properties());
+        TreePMap<String, Property> permanent = ConfigTable.without(properties, kind -> kind.onExport == OnExport.LEFT_OUT);
         for (Property stored : stored(properties).toList()) {
             Plan plan = Plan.of(stored);
             PlannedChange end = plan == null ? null : plan.change();
@@ -194,7 +191,7 @@ public final class Plans {
     public static List<Change> permanent(List<Change> changes) {
         Set<String> temporary = changes.stream().filter(it -> it.value() != null && Plan.isEnd(it.name()))
                 .map(it -> nameOf(it.name())).collect(Collectors.toSet());
-        return changes.stream().filter(it -> !InternalNames.contain(it.name()) && !temporary.contains(it.name())).toList();
+        return changes.stream().filter(it -> RecordKind.isProperty(it.name()) && !temporary.contains(it.name())).toList();
     }
 
     /** Removes what is planned for {@code name}; null if nothing is. */
@@ -222,8 +219,7 @@ public final class Plans {
 
     /**
      * What a rollback changes. The plans come back with their properties. A temporary value that has ended meanwhile does not:
-     * the property gets the value that it had afterwards. A begin is not made again. Tokens and webhooks stay as they are.
-     * Part of the format.
+     * the property gets the value that it had afterwards. A begin is not made again. Part of the format.
      *
      * @param prefix of the properties
      */
@@ -234,7 +230,7 @@ public final class Plans {
             boolean isPlan = Plan.isOfState(change.name());
             Plan then = !isPlan || change.after() == null ? null : Plan.of(change.after());
             if ((isPlan ? nameOf(change.name()) : change.name()).startsWith(prefix)
-                    && !InternalNames.isTokenOrWebhook(change.name())) {
+                    && RecordKind.of(change.name()).onRollback != OnRollback.KEPT) {
                 if (then == null || !then.due().isOver(now)) {
                     changes.put(change.name(), change);
                 } else if (then.change().kind() == Kind.END) {
@@ -262,7 +258,7 @@ public final class Plans {
         return new Change(plan.stored(), null, Expectation.revision(plan.change().revision()));
     }
 
-    /** That of the revision which makes {@code change}. */
+    /** The comment of the revision that makes {@code change}. */
     static @Nullable String comment(PlannedChange change) {
         String comment = change.comment();
         if (change.kind() == Kind.BEGIN) {

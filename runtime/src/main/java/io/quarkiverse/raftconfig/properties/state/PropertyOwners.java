@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
@@ -28,7 +27,7 @@ public final class PropertyOwners {
     }
 
     public static String of(String stored) {
-        String name = ownedName(stored);
+        String name = RecordKind.of(stored).ownedName(stored);
         int dot = name.startsWith("%") ? name.indexOf('.') : -1;
         return dot > 0 && PropertyName.canNameApplication(name.substring(1, dot)) ? name.substring(1, dot) : SHARED;
     }
@@ -49,14 +48,14 @@ public final class PropertyOwners {
         }
         int dot = prefix.indexOf('.');
         String example = prefix.substring(0, dot + 1) + "x";
-        return dot < 0 || InternalNames.contain(example) ? null : of(example);
+        return dot >= 0 && RecordKind.isProperty(example) ? of(example) : null;
     }
 
-    /** The applications that have properties. It finds the next one with one lookup. */
+    /** The applications that have properties. Each takes one lookup, however many properties it has. */
     public static Stream<String> applicationsIn(NavigableMap<String, Property> properties) {
         return Stream.iterate(properties.ceilingKey("%"), name -> name != null && name.startsWith("%"),
                 name -> properties.higherKey(afterProfileOf(name)))
-                .filter(name -> !InternalNames.contain(name)).map(PropertyOwners::of).filter(it -> !it.equals(SHARED));
+                .filter(RecordKind::isProperty).map(PropertyOwners::of).filter(it -> !it.equals(SHARED));
     }
 
     /** {@code %orders/} for {@code %orders.x}: it sorts after all names of that profile, because '/' follows '.'. */
@@ -64,14 +63,9 @@ public final class PropertyOwners {
         return name.contains(".") ? name.substring(0, name.indexOf('.')) + '/' : name;
     }
 
-    /** Whether {@code stored} begins with {@code prefix}, or is a plan, proposal, token or webhook for names that do. */
+    /** Whether {@code stored} begins with {@code prefix}, or is a record for names that do. Progress does not count. */
     static boolean isBelow(String prefix, String stored) {
-        return !StoredWebhook.isProgress(stored) && (stored.startsWith(prefix) || ownedName(stored).startsWith(prefix));
-    }
-
-    /** The name of the property; for a token or a webhook, the prefix of its application. */
-    private static String ownedName(String stored) {
-        return InternalNames.isTokenOrWebhook(stored) ? ParsedName.withProfile(stored.substring(stored.indexOf('.') + 1), "")
-                : InternalNames.propertyOf(stored);
+        RecordKind kind = RecordKind.of(stored);
+        return !kind.isProgress(stored) && (stored.startsWith(prefix) || kind.ownedName(stored).startsWith(prefix));
     }
 }

@@ -49,7 +49,9 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 public record Proposal(long revision, String by, Instant at, @Nullable String comment, Options options, List<Change> changes,
         List<String> stored, boolean isIntact) {
 
-    static final String PREFIX = "%proposal-";
+    public static final RecordKind KIND = new ProposalKind();
+
+    private static final String PREFIX = "%proposal-";
     private static final int SEAL_LENGTH = 16;
     private static final Pattern STORED = Pattern.compile(PREFIX + "([0-9a-f]{" + SEAL_LENGTH + "})(?:-trial-(\\w+))?"
             + "(?:-at-(\\w+))?(?:-until-(\\w+))?(-remove|-retire)?(?:--([\\w+-]+))?\\.(.+)", Pattern.DOTALL);
@@ -100,31 +102,9 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
     public record Difference(List<PropertyChange> changes, List<PlannedChange> cancelled, List<PlannedChange> planned) {
     }
 
-    /** Whether a property with this name stores a part of a proposal. */
-    public static boolean isStored(String name) {
-        return name.startsWith(PREFIX) && STORED.matcher(name).matches();
-    }
-
     /** Whether the names that store proposals begin with {@code prefix}. */
     public static boolean areBelow(String prefix) {
         return PREFIX.startsWith(prefix);
-    }
-
-    /** The name of the property that {@code name} proposes to change; {@code name} itself if it stores no proposal. */
-    public static String nameOf(String name) {
-        if (!name.startsWith(PREFIX)) {
-            return name;
-        }
-        Matcher parts = STORED.matcher(name);
-        return parts.matches() ? Plan.nameIn(parts) : name;
-    }
-
-    /** What rules must check instead of {@code change}: the value of a stored removal only marks it. */
-    static Change checked(Change change) {
-        Matcher parts = STORED.matcher(change.name());
-        return change.name().startsWith(PREFIX) && parts.matches() && parts.group(5) != null
-                ? new Change(change.name(), null, change.expectation())
-                : change;
     }
 
     /**
@@ -177,7 +157,7 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
     /** The proposals in {@code properties}, the newest first. */
     public static List<Proposal> in(Collection<Property> properties) {
         SortedMap<Long, List<Property>> byRevision = new TreeMap<>(Comparator.reverseOrder());
-        properties.stream().filter(it -> isStored(it.name()))
+        properties.stream().filter(it -> KIND.has(it.name()))
                 .forEach(it -> byRevision.computeIfAbsent(it.revision(), revision -> new ArrayList<>()).add(it));
         return byRevision.values().stream().map(Proposal::of).toList();
     }
@@ -229,7 +209,7 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
             PlannedChange plan = either == null ? null : Plans.of(either);
             if (plan != null) {
                 (then == null ? found.cancelled : found.planned).add(plan);
-            } else if (either != null && !InternalNames.contain(change.name())) {
+            } else if (either != null && RecordKind.isProperty(change.name())) {
                 found.changes.add(new PropertyChange(change.name(), now, then));
             }
         }
@@ -256,7 +236,7 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
         return names().stream().allMatch(name -> name.startsWith(prefix));
     }
 
-    /** Removes it, if it is still there. */
+    /** The changes that remove it. They fail if it is no longer stored. */
     public List<Change> removal() {
         return stored.stream().map(it -> new Change(it, null, Expectation.revision(revision))).toList();
     }
@@ -265,5 +245,44 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
     @Override
     public String toString() {
         return "Proposal[" + revision + " by " + by + ", " + changes.size() + " changes]";
+    }
+
+    static final class ProposalKind extends RecordKind {
+        private ProposalKind() {
+            super(List.of(PREFIX), Owner.OF_PROPERTY, Visibility.HIDDEN, Encryption.AS_PROPERTY,
+                    OnRollback.KEPT_BY_TRANSACTION, OnExport.LEFT_OUT, ForFollowers.WITHHELD);
+        }
+
+        @Override
+        public boolean has(String name) {
+            return name.startsWith(PREFIX) && STORED.matcher(name).matches();
+        }
+
+        /** The proposed change may be that of a plan. */
+        @Override
+        String propertyIn(String name) {
+            Matcher parts = STORED.matcher(name);
+            return parts.matches() ? Plan.nameOf(Plan.nameIn(parts)) : name;
+        }
+
+        /** The value of a stored removal is only a placeholder. */
+        @Override
+        @Nullable
+        String valueIn(Change change) {
+            Matcher parts = STORED.matcher(change.name());
+            return parts.matches() && parts.group(5) != null ? null : change.value();
+        }
+
+        @Override
+        public String describeChange(String name, boolean isRemoved) {
+            return (isRemoved ? "end the proposal for " : "propose a change of ") + propertyIn(name);
+        }
+
+        /** A proposal stays if it also changes the properties of other owners. */
+        @Override
+        public Stream<Change> retirement(String application, PublishedState state) {
+            return in(state).stream().filter(it -> it.isBelow(ParsedName.withProfile(application, "")))
+                    .flatMap(it -> it.removal().stream());
+        }
     }
 }

@@ -6,6 +6,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -17,8 +18,9 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
- * The state after a log entry, as it is stored: secrets may be encrypted, and plans, proposals and tokens are properties with
- * {@link InternalNames}. Clients get a {@link ClientVisibleState} of it. Immutable. An old one only needs memory for what has
+ * The state after a log entry, as it is stored: secrets may be encrypted, and the properties include the records
+ * of each {@link RecordKind}. Clients get a {@link ClientVisibleState} of it. Immutable. An old one only needs memory for what
+ * has
  * changed since.
  */
 public final class PublishedState {
@@ -137,7 +139,7 @@ public final class PublishedState {
             return revision == revision();
         } else if (prefix.isEmpty()) {
             // The history of a projection has gaps.
-            return history.reaches(revision) && history.after(revision).stream().takeWhile(StoredWebhook::isProgress)
+            return history.reaches(revision) && history.after(revision).stream().takeWhile(RecordKind::isOnlyProgress)
                     .count() == revision() - revision;
         }
         History own = narrowedTo(prefix).history;
@@ -276,13 +278,16 @@ public final class PublishedState {
      * as their properties. A name that was written with {@code secret=false} is left out.
      */
     public Predicate<String> encryptedNames() {
-        Set<String> pending = InternalNames.withEncryptedValues(properties());
+        List<Property> records = RecordKind.internalIn(properties(), RecordKind::isAboutProperty);
+        Set<String> pending = records.isEmpty() ? Set.of()
+                : records.stream().filter(it -> EncryptedValue.isEncrypted(it.value()))
+                        .map(it -> RecordKind.propertyOf(it.name())).collect(Collectors.toSet());
         Predicate<String> isEncrypted = name -> {
             Property property = find(name);
             return pending.contains(name) || (property != null && EncryptedValue.isEncrypted(property.value()));
         };
         return stored -> {
-            String name = InternalNames.propertyOf(stored);
+            String name = RecordKind.propertyOf(stored);
             return canReplace(name, isEncrypted) && !secretMarks.isRevealed(name);
         };
     }
@@ -342,7 +347,7 @@ public final class PublishedState {
      * @throws RevisionCompacted if the history no longer reaches back that far
      */
     public ConfigTable at(long revision) {
-        return InternalNames.without(revision, history.at(revision, table.byName()));
+        return ConfigTable.visible(revision, history.at(revision, table.byName()));
     }
 
     /**

@@ -28,8 +28,11 @@ import io.quarkiverse.raftconfig.properties.name.SecretNames;
  * keys.eu       keys.eu   keys."eu"   keys[eu]
  * </pre>
  *
- * Below {@link Features#SECRET_MARKS} the marks are not stored, and a member that starts
- * finds them in the history. Followers have none. What changes the marks is part of the format.
+ * Below {@link Features#SECRET_MARKS} the marks are not stored, and a member that starts finds them in the history. What
+ * changes the marks is part of the format.
+ * <p>
+ * Marks are stored beside the table of properties, so they have no {@link RecordKind}. They have no owner and no secret value.
+ * Clients, exports and followers don't get them, and a rollback removes none.
  *
  * @param byKey whether each name is secret, by its {@link #keyOf key}
  * @param countByProfile the number of marks of each profile; names without a profile count under the empty text
@@ -41,7 +44,7 @@ public record SecretMarks(TreePMap<String, Boolean> byKey, TreePMap<String, Inte
 
     /** The limits of the store don't count the marks, because no client could free that room. */
     static final int NAMES_OF_PROFILE_MAX = 10_000;
-    /** No name has it, and it sorts before all characters of names. */
+    /** No name contains this character, and it sorts before all characters of names. */
     private static final char STEM_END = '\n';
 
     /** The marks for the encrypted values in {@code state} and in its history. */
@@ -72,15 +75,16 @@ public record SecretMarks(TreePMap<String, Boolean> byKey, TreePMap<String, Inte
     SecretMarks revealing(Stream<Property> written) {
         SecretMarks marks = this;
         for (Property property : written.filter(it -> !EncryptedValue.isEncrypted(it.value())).toList()) {
-            marks = marks.with(InternalNames.propertyOf(property.name()), false);
+            marks = marks.with(RecordKind.propertyOf(property.name()), false);
         }
         return marks;
     }
 
     private SecretMarks marking(@Nullable Property property) {
-        return property != null && EncryptedValue.isEncrypted(property.value()) && !StoredWebhook.isStored(property.name())
-                ? with(InternalNames.propertyOf(property.name()), true)
-                : this;
+        return property != null && EncryptedValue.isEncrypted(property.value())
+                && RecordKind.of(property.name()).encryption != RecordKind.Encryption.OWN_SECRET
+                        ? with(RecordKind.propertyOf(property.name()), true)
+                        : this;
     }
 
     private SecretMarks with(String name, boolean isSecret) {

@@ -72,7 +72,7 @@ public final class StateDecrypter {
         TreePMap<String, DecryptedState.Unreadable> found = follows ? last.decrypted.unreadable : TreePMap.empty();
         for (String name : follows ? stored.history().changedAfter(last.stored.revision()) : stored.properties().keySet()) {
             Property property = stored.find(name);
-            found = property != null && decrypted.find(name) == null && !InternalNames.contain(name)
+            found = property != null && decrypted.find(name) == null && RecordKind.isProperty(name)
                     ? found.plus(name, new DecryptedState.Unreadable(property.revision(), last.decrypted.findShown(name)))
                     : found.minus(name);
         }

@@ -60,7 +60,7 @@ public final class StoreCapacity {
             this.bytes = Math.max(0, bytes);
         }
 
-        /** Of one of two, and it is not known which. */
+        /** The claim for two ways, of which an unknown one will be applied. */
         private static Claim larger(Claim one, Claim other) {
             Claim larger = new Claim(Math.max(one.properties, other.properties), Math.max(one.bytes, other.bytes));
             larger.byApplication.putAll(one.byApplication);
@@ -82,7 +82,7 @@ public final class StoreCapacity {
         if (command instanceof SessionCommand sessionCommand) {
             return refusal(sessionCommand.write(), state);
         }
-        // From the first part of a restore on: what can't be ended is not begun.
+        // Each part of a restore claims the whole size, so a restore that can't fit is rejected at its first part.
         Claim claim = command instanceof RestorePart part ? new Claim(part.properties, part.stateBytes)
                 : largestGrowth(ways(command, state), command, state);
         if (claim.properties > 0 && state.properties().size() + claimedProperties + claim.properties > limits.properties()) {
@@ -104,14 +104,15 @@ public final class StoreCapacity {
     /** What counts towards {@link StoreLimits#applicationBytes}. */
     public static long sizeBytes(String application, PublishedState state) {
         return Stream.concat(ConfigTable.below(ParsedName.withProfile(application, ""), state.properties()).values().stream(),
-                InternalNames.in(state.properties()).filter(it -> application.equals(applicationOf(it.name()))))
+                RecordKind.internalIn(state.properties(), RecordKind::isAboutProperty).stream()
+                        .filter(it -> application.equals(applicationOf(it.name()))))
                 .mapToLong(PublishedState::sizeBytes).sum();
     }
 
-    /** Null for a shared property, a token and a webhook. */
+    /** Null for a shared property, and for a record that is not about a property, such as a token. */
     private static @Nullable String applicationOf(String stored) {
         String owner = PropertyOwners.of(stored);
-        return owner.equals(PropertyOwners.SHARED) || InternalNames.isTokenOrWebhook(stored) ? null : owner;
+        return owner.equals(PropertyOwners.SHARED) || !RecordKind.of(stored).isAboutProperty() ? null : owner;
     }
 
     /** Reserves room for {@code command}, even if there is not enough, until {@link #release}. */
@@ -185,7 +186,7 @@ public final class StoreCapacity {
             long least = pending == null ? before : pending.leastBytes(before);
             long after = change.getValue();
             if (command instanceof Rollback && pending != null) {
-                // It leaves alone what has the right value by then.
+                // A rollback does not write a property that already has the earlier value by then.
                 after = Math.max(after, least);
             }
             properties += Long.signum(after) - Long.signum(least);

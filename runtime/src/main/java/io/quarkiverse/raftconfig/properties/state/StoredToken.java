@@ -12,28 +12,24 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
- * The stored record of a token for one application. It is enough to recognize the token, but not to recreate it. Like a
- * {@link Plan}, it is stored as a property whose name no client can write:
+ * The stored record of a token for one application. It is enough to recognize the token, but not to recreate it. It is
+ * stored in the table of properties, under an internal name that no client can write:
  *
  * <pre>
  * %token+3fa9c1d2e07b55aa.orders = key " " scope
  * </pre>
  *
- * Only its withdrawal changes it: rollbacks, imports and exports leave it out.
- *
  * @param key the SHA-256 of its public key, in hexadecimal
- * @param revision that has stored it
+ * @param revision the revision that has stored it
  */
 public record StoredToken(String key, TokenScope scope, long revision, String by, Instant at, @Nullable String comment) {
 
-    static final String PREFIX = "%token+";
+    public static final RecordKind KIND = new TokenKind();
+
+    private static final String PREFIX = "%token+";
     private static final int ID_LENGTH = 16;
 
-    public static boolean isStored(String name) {
-        return name.startsWith(PREFIX);
-    }
-
-    /** Stores a new one. */
+    /** The change that stores a new token. */
     public static Change granting(String key, TokenScope scope) {
         return new Change(nameOf(key, scope), key + " " + scope.text(), Expectation.absent());
     }
@@ -42,19 +38,14 @@ public record StoredToken(String key, TokenScope scope, long revision, String by
         return new Change(nameOf(key, scope), null, Expectation.revision(revision));
     }
 
-    /** Null if {@code state} has none with this key. */
+    /** Null if {@code state} has no token with this key. */
     public static @Nullable StoredToken find(PublishedState state, String key) {
         return below(PREFIX + idOf(key), state).filter(it -> it.key.equals(key)).findFirst().orElse(null);
     }
 
-    /** Those of all applications, the oldest first. */
+    /** The tokens of all applications, the oldest first. */
     public static List<StoredToken> in(PublishedState state) {
         return below(PREFIX, state).sorted(Comparator.comparingLong(StoredToken::revision)).toList();
-    }
-
-    /** Whether a current or an earlier property stores one. */
-    public static boolean wereIn(PublishedState state) {
-        return !in(state).isEmpty() || state.history().changedAfter(0).stream().anyMatch(StoredToken::isStored);
     }
 
     private static Stream<StoredToken> below(String prefix, PublishedState state) {
@@ -80,7 +71,7 @@ public record StoredToken(String key, TokenScope scope, long revision, String by
         return state.find(nameOf(key, scope)) != null;
     }
 
-    /** Names it for people. It is not secret. */
+    /** Identifies the token in lists and messages. It is not secret. */
     public String id() {
         return idOf(key);
     }
@@ -93,12 +84,37 @@ public record StoredToken(String key, TokenScope scope, long revision, String by
         return key.substring(0, ID_LENGTH);
     }
 
-    /** @param stored the name under which a token is stored, or a name in a rejected write that begins like one */
-    public static String idIn(String stored) {
-        return stored.substring(PREFIX.length(), Math.min(PREFIX.length() + ID_LENGTH, stored.length()));
-    }
-
     private static String nameOf(String key, TokenScope scope) {
         return PREFIX + idOf(key) + "." + scope.application();
+    }
+
+    static final class TokenKind extends RecordKind {
+        private TokenKind() {
+            super(List.of(PREFIX), Owner.APPLICATION, Visibility.HIDDEN, Encryption.NEVER, OnRollback.KEPT, OnExport.LEFT_OUT,
+                    ForFollowers.WITHHELD);
+        }
+
+        @Override
+        public boolean has(String name) {
+            return name.startsWith(PREFIX);
+        }
+
+        /** The name in a rejected write may be too short for an id. */
+        @Override
+        public String describeChange(String name, boolean isRemoved) {
+            return "withdraw the token "
+                    + name.substring(PREFIX.length(), Math.min(PREFIX.length() + ID_LENGTH, name.length()));
+        }
+
+        @Override
+        public Stream<Change> retirement(String application, PublishedState state) {
+            return in(state).stream().filter(it -> it.scope.application().equals(application)).map(StoredToken::withdrawal);
+        }
+
+        /** A member that can't parse a token serves no followers. */
+        @Override
+        void checkBackup(PublishedState state) {
+            in(state);
+        }
     }
 }

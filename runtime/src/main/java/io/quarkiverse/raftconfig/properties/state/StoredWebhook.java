@@ -9,13 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * An endpoint that gets the events of one application, or of the whole store. Like a {@link StoredToken}, it is stored under
- * names that no client can write, and rollbacks, imports and exports leave it out. Part of the format.
+ * internal names that no client can write. Part of the format.
  *
  * <pre>
  * %webhook+3fa9c1d2e07b55aa.orders          = format " " origin
@@ -30,31 +29,16 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
  */
 public record StoredWebhook(String id, @Nullable String application, Property description, Property secret, Property progress) {
 
-    static final String PREFIX = "%webhook+";
+    public static final RecordKind KIND = new WebhookKind();
+
+    private static final String PREFIX = "%webhook+";
     private static final String SECRET = "+secret.";
     private static final String PROGRESS = "+progress.";
     private static final String WHOLE_STORE = "*";
     private static final int ID_END = PREFIX.length() + 16;
 
-    public static boolean isStored(String name) {
-        return name.startsWith(PREFIX);
-    }
-
-    public static boolean isSecret(String name) {
-        return isStored(name) && name.startsWith(SECRET, ID_END);
-    }
-
-    static boolean isProgress(String name) {
-        return isStored(name) && name.startsWith(PROGRESS, ID_END);
-    }
-
-    /** Whether {@code revision} only records how far webhooks have got. No user has made it. */
-    static boolean isProgress(Revision revision) {
-        return revision.changes().stream().allMatch(it -> isProgress(it.name()));
-    }
-
     /** @param stored one of the names of a webhook, or a name in a rejected write that begins like one */
-    public static String idIn(String stored) {
+    private static String idIn(String stored) {
         return stored.substring(PREFIX.length(), Math.min(ID_END, stored.length()));
     }
 
@@ -74,7 +58,7 @@ public record StoredWebhook(String id, @Nullable String application, Property de
         return PREFIX + id + part + Objects.requireNonNullElse(application, WHOLE_STORE);
     }
 
-    /** All that {@code state} has, the oldest first. */
+    /** The webhooks of {@code state}, the oldest first. */
     public static List<StoredWebhook> in(PublishedState state) {
         return ConfigTable.below(PREFIX, state.properties()).values().stream().filter(it -> it.name().startsWith(".", ID_END))
                 .sorted(Comparator.comparingLong(Property::revision)).map(it -> of(it, state)).toList();
@@ -100,21 +84,60 @@ public record StoredWebhook(String id, @Nullable String application, Property de
 
     static boolean isAnyIn(PublishedState state) {
         String first = state.properties().ceilingKey(PREFIX);
-        return first != null && isStored(first);
+        return first != null && KIND.has(first);
     }
 
-    /** Whether a current or an earlier property stores one. */
-    public static boolean wereIn(PublishedState state) {
-        return isAnyIn(state) || state.history().changedAfter(0).stream().anyMatch(StoredWebhook::isStored);
-    }
-
-    /** With which the names begin whose events it gets. */
+    /** It gets the events of the names that begin with this prefix. */
     public String prefix() {
         return application == null ? "" : ParsedName.withProfile(application, "");
     }
 
-    /** Removes it, if it is still there. */
+    /** The changes that remove it. They fail if it is no longer stored. */
     public List<Change> removal() {
         return Stream.of(description, secret, progress).map(it -> new Change(it.name(), null, Expectation.present())).toList();
+    }
+
+    static final class WebhookKind extends RecordKind {
+        private WebhookKind() {
+            super(List.of(PREFIX), Owner.APPLICATION, Visibility.HIDDEN, Encryption.OWN_SECRET, OnRollback.KEPT,
+                    OnExport.LEFT_OUT, ForFollowers.WITHHELD);
+        }
+
+        @Override
+        public boolean has(String name) {
+            return name.startsWith(PREFIX);
+        }
+
+        @Override
+        public boolean isOwnSecret(String name) {
+            return name.startsWith(SECRET, ID_END);
+        }
+
+        @Override
+        boolean isProgress(String name) {
+            return name.startsWith(PROGRESS, ID_END);
+        }
+
+        @Override
+        public String describeChange(String name, boolean isRemoved) {
+            return "remove the webhook " + idIn(name);
+        }
+
+        @Override
+        public String describeUnreadable(String name, String why) {
+            return "The URL of the webhook " + idIn(name) + " " + why
+                    + ". If that key is lost, remove the webhook, and add it again";
+        }
+
+        @Override
+        public Stream<Change> retirement(String application, PublishedState state) {
+            return in(state).stream().filter(it -> application.equals(it.application)).flatMap(it -> it.removal().stream());
+        }
+
+        /** A leader that finds an incomplete webhook sends no events. */
+        @Override
+        void checkBackup(PublishedState state) {
+            in(state);
+        }
     }
 }

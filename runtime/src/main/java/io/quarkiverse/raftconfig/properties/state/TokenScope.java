@@ -25,7 +25,7 @@ public record TokenScope(String application, List<String> profiles, String issue
         profiles = profiles.stream().sorted().distinct().toList();
     }
 
-    /** @throws IllegalArgumentException if {@link #text} has not returned it */
+    /** @throws IllegalArgumentException if {@code text} is not a result of {@link #text} */
     public static TokenScope parse(String text) {
         String[] parts = text.split(" ", -1);
         if (parts.length != 3 && (parts.length != 4 || !parts[3].equals(OWN_SECRETS))) {
@@ -36,7 +36,7 @@ public record TokenScope(String application, List<String> profiles, String issue
 
     /** Whether an application can have this name. Its prefix must not be that of stored plans or proposals. */
     public static boolean isPossibleApplication(String name) {
-        return PropertyName.canNameApplication(name) && !InternalNames.contain(ParsedName.withProfile(name, "x"));
+        return PropertyName.canNameApplication(name) && RecordKind.isProperty(ParsedName.withProfile(name, "x"));
     }
 
     /** Part of the format. */
@@ -44,15 +44,15 @@ public record TokenScope(String application, List<String> profiles, String issue
         return application + " " + String.join(",", profiles) + " " + issuer + (readsSharedSecrets ? "" : " " + OWN_SECRETS);
     }
 
-    /** Whether the holder gets the property with this stored name. It gets plans, but no proposals or tokens. */
+    /** Whether the holder gets the record with this stored name. Its {@link RecordKind} may withhold it. */
     public boolean covers(String stored) {
         String profile = profileOf(stored);
-        return profile == null || (has(profile) && !Proposal.isStored(stored));
+        return profile == null || (has(profile) && isSent(stored));
     }
 
     /** Whether {@code stored} is the name of an own property of the application, or of its plan. */
     public boolean owns(String stored) {
-        return application.equals(profileOf(stored)) && !Proposal.isStored(stored);
+        return application.equals(profileOf(stored)) && isSent(stored);
     }
 
     /** Whether the holder gets the properties of {@code profile}. */
@@ -71,10 +71,14 @@ public record TokenScope(String application, List<String> profiles, String issue
     }
 
     private static @Nullable String profileOf(String stored) {
-        return ParsedName.of(Plans.nameOf(stored)).profile();
+        return ParsedName.of(isSent(stored) ? RecordKind.propertyOf(stored) : stored).profile();
     }
 
-    /** With which the names of its own properties begin. */
+    private static boolean isSent(String stored) {
+        return RecordKind.of(stored).forFollowers == RecordKind.ForFollowers.AS_PROPERTY;
+    }
+
+    /** The prefix of the application's own properties. */
     public String prefix() {
         return ParsedName.withProfile(application, "");
     }
@@ -85,7 +89,7 @@ public record TokenScope(String application, List<String> profiles, String issue
                 keyPrefix() + StampedCommand.keyAsSent(idempotencyKey));
     }
 
-    /** Whether {@link #keyOf} has returned it. */
+    /** Whether {@code idempotencyKey} is a result of {@link #keyOf}. */
     public boolean ownsKey(String idempotencyKey) {
         return StampedCommand.keyAsSent(idempotencyKey).startsWith(keyPrefix());
     }

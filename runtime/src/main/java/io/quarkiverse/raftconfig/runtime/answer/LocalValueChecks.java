@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
 import io.quarkiverse.raftconfig.properties.name.StorableSettings;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
@@ -129,6 +129,6 @@ public record LocalValueChecks(Schema schema, PropertyUsageAnalyzer usageAnalyze
 
     @Override
     public boolean needsRestart(String name) {
-        return !isOfAnotherApplication(InternalNames.propertyOf(name)) && usageAnalyzer.needsRestart(name);
+        return !isOfAnotherApplication(RecordKind.propertyOf(name)) && usageAnalyzer.needsRestart(name);
     }
 }

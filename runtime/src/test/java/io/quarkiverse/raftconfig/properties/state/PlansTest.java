@@ -415,7 +415,7 @@ class PlansTest {
         private void made(Revision revision, long clock) {
             for (PropertyChange change : revision.changes()) {
                 Property before = change.before();
-                if (Plans.isPlan(change.name())) {
+                if (Plans.KIND.has(change.name())) {
                     Expected plan = plans.get(Plans.nameOf(change.name()));
                     if (plan != null && before != null && plan.since == before.revision()) {
                         assertThat(plan.until).as("seed %d: %s was not changed", seed, change.name()).isNotNull()
@@ -439,7 +439,7 @@ class PlansTest {
 
         private void check() {
             Map<String, String> there = new TreeMap<>();
-            cluster.state.published().properties().values().stream().filter(it -> !Plans.isPlan(it.name()))
+            cluster.state.published().properties().values().stream().filter(it -> !Plans.KIND.has(it.name()))
                     .forEach(it -> there.put(it.name(), it.value()));
             assertThat(there).as("seed %d: values", seed).isEqualTo(values);
             assertThat(Plans.in(cluster.state.published())).as("seed %d: plans", seed).extracting(PlannedChange::name)

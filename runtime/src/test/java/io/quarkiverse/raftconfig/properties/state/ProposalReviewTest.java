@@ -51,7 +51,7 @@ class ProposalReviewTest {
 
         List<Change> stored = Proposal.proposing(write, Options.NONE).changes();
 
-        assertThat(stored).map(InternalNames::meant).isEqualTo(write.changes());
+        assertThat(stored).map(RecordKind::meant).isEqualTo(write.changes());
     }
 
     @Test

@@ -43,7 +43,7 @@ class ProposalTest {
         // and every name is valid, and has the rules of the property
         assertThat(proposal.stored()).hasSize(3).allSatisfy(name -> {
             assertThat(PropertyName.problem(name)).isNull();
-            assertThat(Proposal.isStored(name)).isTrue();
+            assertThat(Proposal.KIND.has(name)).isTrue();
             assertThat(ParsedName.of(name).bare()).isIn("shop.fee", "x", "y");
         });
 

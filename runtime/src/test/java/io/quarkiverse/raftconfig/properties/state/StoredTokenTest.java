@@ -28,7 +28,7 @@ class StoredTokenTest {
 
         assertThat(granting.name()).isEqualTo("%token+" + ID + ".orders");
         assertThat(granting.value()).isEqualTo(KEY + " orders eu,prod issuer");
-        assertThat(StoredToken.idIn(granting.name())).isEqualTo(ID);
+        assertThat(StoredToken.KIND.describeChange(granting.name(), true)).isEqualTo("withdraw the token " + ID);
     }
 
     @Test
@@ -51,7 +51,7 @@ class StoredTokenTest {
     @Test
     void aWithdrawnTokenIsGoneButTheHistoryShowsThatThereWasOne() {
         // given a token
-        assertThat(StoredToken.wereIn(store.published())).isFalse();
+        assertThat(StoredToken.KIND.wasIn(store.published())).isFalse();
         store.write(StoredToken.granting(KEY, ORDERS));
         StoredToken token = store.visible().tokens().get(0);
         assertThat(token.isIn(store.published())).isTrue();
@@ -61,7 +61,7 @@ class StoredTokenTest {
 
         // then only the history has it
         assertThat(token.isIn(store.published())).isFalse();
-        assertThat(StoredToken.wereIn(store.published())).isTrue();
+        assertThat(StoredToken.KIND.wasIn(store.published())).isTrue();
     }
 
     @ParameterizedTest

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 
 /** A setting with several names is one setting for all rules. */
 class DeclaredSettingsTest {
@@ -141,7 +141,7 @@ class DeclaredSettingsTest {
         all.add(setting("bank.Api", "timeout", ALL_TIMEOUTS).with(DeclarationTrait.DEFAULT));
         all.add(setting("Pool", "size", POOL));
         return new NameRules(protectedNames, NameRules.SECRET, listed, listed,
-                SchemaTextFormat.read(SchemaTextFormat.write(List.of(), all)).declaredNames(InternalNames::propertyOf, null));
+                SchemaTextFormat.read(SchemaTextFormat.write(List.of(), all)).declaredNames(RecordKind::propertyOf, null));
     }
 
     private static PropertyDeclaration setting(String owner, String member, String name) {

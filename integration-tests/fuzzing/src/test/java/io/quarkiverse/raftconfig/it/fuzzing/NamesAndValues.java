@@ -13,8 +13,8 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.name.RestClientHeaderNames;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 
@@ -44,8 +44,8 @@ final class NamesAndValues {
             Stream.<Consumer<String>> of(RULES::isProtected, RULES::isForAdministrators, RULES::isStorableForOthers,
                     RULES::isSecretByName, RULES::isTriedFirst, RULES::needsApproval, RULES::isRestricted,
                     RULES::mayChangeSecurity,
-                    InternalNames::contain, FeatureFlags::isName).forEach(it -> it.accept(name));
-            InternalNames.propertyOf(name);
+                    RecordKind::isProperty, FeatureFlags::isName).forEach(it -> it.accept(name));
+            RecordKind.propertyOf(name);
             LogLevelNames.withQuotes(name);
             RestClientHeaderNames.problem(name, "x");
         }

@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkus.test.QuarkusUnitTest;
@@ -152,7 +152,7 @@ class TwoPeopleTest {
 
     /** Writes or removes a property that stores a proposal or a plan. */
     private Response writeStored(String person) {
-        List<String> stored = node.state().properties().keySet().stream().filter(InternalNames::contain).toList();
+        List<String> stored = node.state().properties().keySet().stream().filter(it -> !RecordKind.isProperty(it)).toList();
         if (stored.isEmpty()) {
             return look(person);
         }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -118,12 +118,12 @@ public record CheckRequest(Topic topic, long revision, List<Change> changes, Lis
     /** The names of the properties in both branches. */
     public Stream<String> names() {
         return (otherwise.isEmpty() ? changes.stream() : Stream.concat(changes.stream(), otherwise.stream())).map(Change::name)
-                .filter(name -> !InternalNames.contain(name));
+                .filter(RecordKind::isProperty);
     }
 
     /** The part of it that {@code build} may read. */
     public CheckRequest concerning(ApplicationBuild build) {
-        Predicate<String> isRead = name -> build.mayRead(ParsedName.of(InternalNames.propertyOf(name)).profile());
+        Predicate<String> isRead = name -> build.mayRead(ParsedName.of(RecordKind.propertyOf(name)).profile());
         UnaryOperator<List<Change>> read = all -> all.stream().filter(change -> isRead.test(change.name())).toList();
         return new CheckRequest(topic, revision, read.apply(changes), read.apply(otherwise),
                 new TreeSet<>(secrets.stream().filter(isRead).toList()), isTemporary, proposal, secretValues)
@@ -133,7 +133,7 @@ public record CheckRequest(Topic topic, long revision, List<Change> changes, Lis
     /** What an earlier version checks. It would take a removal or a placeholder for a value, so these are left out. */
     public Bytes values() {
         UnaryOperator<List<Change>> newValues = all -> all.stream()
-                .filter(it -> it.value() != null && !InternalNames.contain(it.name()) && !secrets.contains(it.name())).toList();
+                .filter(it -> it.value() != null && RecordKind.isProperty(it.name()) && !secrets.contains(it.name())).toList();
         return Bytes.wrap(CommandCodec.encode(
                 new Transaction("", null, null, newValues.apply(changes)).comparing(List.of(), newValues.apply(otherwise))));
     }

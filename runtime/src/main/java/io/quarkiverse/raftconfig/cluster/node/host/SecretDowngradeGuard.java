@@ -7,10 +7,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.Command;
-import io.quarkiverse.raftconfig.properties.state.InternalNames;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
+import io.quarkiverse.raftconfig.properties.state.RecordKind.Encryption;
 import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 
@@ -27,7 +28,7 @@ final class SecretDowngradeGuard {
     void note(Command command, long index) {
         Transaction transaction = transactionIn(command);
         if (transaction != null) {
-            transaction.encryptedNames().filter(name -> !Proposal.isStored(name))
+            transaction.encryptedNames().filter(name -> !Proposal.KIND.has(name))
                     .forEach(name -> pending.put(Plans.nameOf(name), index));
         }
     }
@@ -50,9 +51,8 @@ final class SecretDowngradeGuard {
             case MARKED -> applied.encryptedNames().or(name -> applied.isMarkedSecret(name, false, profile -> false));
             case REVEALED -> name -> false;
         };
-        // The name of a token or a webhook ends with that of its application, which may also be the name of a secret.
-        return transaction.clearTextNames().filter(name -> !InternalNames.isTokenOrWebhook(name)).map(InternalNames::propertyOf)
-                .filter(isSecret.or(pending::containsKey)).findFirst()
+        return transaction.clearTextNames().filter(name -> RecordKind.of(name).encryption == Encryption.AS_PROPERTY)
+                .map(RecordKind::propertyOf).filter(isSecret.or(pending::containsKey)).findFirst()
                 .map(name -> name + " has just become secret. Send the write again").orElse(null);
     }
 
