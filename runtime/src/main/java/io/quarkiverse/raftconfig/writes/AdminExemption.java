@@ -5,6 +5,7 @@ import java.util.List;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** What an administrator can leave out in an emergency, with a reason. */
 enum AdminExemption {

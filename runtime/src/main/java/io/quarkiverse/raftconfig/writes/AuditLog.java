@@ -12,10 +12,10 @@ import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.RaftConfigException;
-import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.smallrye.mutiny.Uni;
 
 /**
@@ -72,10 +72,14 @@ public final class AuditLog {
             refused(by, what(write), "its trial has failed");
         } else if (failure instanceof OutcomeUnknown) {
             done(by, what(write) + ", outcome unknown");
-        } else if (failure instanceof Refused && pending.rule == WriteRule.REQUIRED_TRIAL) {
+        } else if (RejectedWrite.is(failure, RejectedWrite.Reason.REFUSED) && pending.rule == WriteRule.REQUIRED_TRIAL) {
             refused(by, what(write), "not tried first");
-        } else if (failure instanceof RejectedWrite rejected && rejected.reason() == RejectedWrite.Reason.NO_CONDITION) {
+        } else if (RejectedWrite.is(failure, RejectedWrite.Reason.NO_CONDITION)) {
             refused(by, what(write), "precondition-required");
+        } else if (RejectedWrite.is(failure, RejectedWrite.Reason.REFUSED)) {
+            refused(by, what(write), "not allowed");
+        } else if (RejectedWrite.is(failure, RejectedWrite.Reason.TOO_LARGE)) {
+            refused(by, what(write), "too large");
         } else if (isRejection(failure)) {
             refused(by, what(write), reason(failure));
         }
@@ -96,9 +100,7 @@ public final class AuditLog {
 
     /** Not the message of the exception: it may contain a value. */
     private static String reason(Throwable failure) {
-        if (failure instanceof Refused) {
-            return "not allowed";
-        } else if (failure instanceof LimitExceeded limit) {
+        if (failure instanceof LimitExceeded limit) {
             return limit.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }
         return failure.getClass().getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);

@@ -12,6 +12,7 @@ import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** Cancels what is planned for one property. */
 public final class CancelPlanWrite extends WriteKind {

@@ -3,24 +3,19 @@ package io.quarkiverse.raftconfig.writes;
 import java.util.List;
 
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** An import would overwrite what others have changed. Nothing was changed. */
-public final class ChangedByOthers extends RuntimeException {
+public final class ChangedByOthers extends RejectedWrite {
     private static final long serialVersionUID = 1L;
 
     private final transient List<ImportDrift> drift;
 
-    private ChangedByOthers(String message, List<ImportDrift> drift) {
-        super(message, null, true, false);
+    ChangedByOthers(List<ImportDrift> drift) {
+        super(Reason.CONFLICT, List.of(ReasonCode.DRIFT
+                .of(PropertyName.shortened(drift.stream().map(ImportDrift::name).distinct().toList(), name -> name)).at("")));
         this.drift = List.copyOf(drift);
-    }
-
-    static ChangedByOthers of(List<ImportDrift> drift) {
-        List<String> names = drift.stream().map(ImportDrift::name).distinct().toList();
-        return CodedExceptions.create(ReasonCode.DRIFT.of(PropertyName.shortened(names, name -> name)),
-                message -> new ChangedByOthers(message, drift));
     }
 
     public List<ImportDrift> drift() {

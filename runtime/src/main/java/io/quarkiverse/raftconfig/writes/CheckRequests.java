@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
@@ -31,8 +30,8 @@ import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** Turns a write into the request that {@code cluster.ask} sends to the other applications. */
 final class CheckRequests {
@@ -113,13 +112,14 @@ final class CheckRequests {
             return checkResults;
         }
         return checkResults.thenApply(all -> all.seenBy(application))
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(failure.getCause() instanceof Refused refused
-                        ? CodedExceptions.refused(refused.violations().stream()
-                                .map(it -> ReasonCode.REJECTED_BY_APPLICATION
-                                        .of("a running application. A dry run on a member shows the reason")
-                                        .at(names.contains(it.name()) ? it.name() : "write"))
-                                .distinct().toList())
-                        : failure));
+                .exceptionallyCompose(failure -> CompletableFuture
+                        .failedFuture(RejectedWrite.is(failure.getCause(), RejectedWrite.Reason.REFUSED)
+                                ? RejectedWrite.refused(RejectedWrite.refusalsIn(failure.getCause()).stream()
+                                        .map(it -> ReasonCode.REJECTED_BY_APPLICATION
+                                                .of("a running application. A dry run on a member shows the reason")
+                                                .at(names.contains(it.name()) ? it.name() : "write"))
+                                        .distinct().toList())
+                                : failure));
     }
 
     static boolean comparesFail(Transaction transaction, WriteContext context) {

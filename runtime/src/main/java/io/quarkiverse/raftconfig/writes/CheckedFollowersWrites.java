@@ -13,15 +13,10 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.LimitExceeded;
-import io.quarkiverse.raftconfig.NoLeader;
-import io.quarkiverse.raftconfig.OutcomeUnknown;
-import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
 import io.quarkiverse.raftconfig.cluster.follow.FollowerCommand;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerWritePolicy;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -35,8 +30,7 @@ import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * Checks the writes of followers on a member. A follower is another application, which may be faulty or compromised: it
@@ -62,7 +56,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
             StampedCommand inner = command instanceof SessionCommand sessionCommand ? sessionCommand.write()
                     : command instanceof StampedCommand stamped && stamped.idempotencyKey() != null ? stamped : null;
             if (inner == null || !inner.expectedPrefix().isEmpty()) {
-                throw refused("followers can only send single writes that can be repeated");
+                throw RejectedWrite.byMember("followers can only send single writes that can be repeated");
             }
             StampedCommand named = named(follower, inner);
             Command accepted = command instanceof SessionCommand sessionCommand
@@ -73,30 +67,11 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
             return writer.get().recheck().check(write, (StampedCommand) accepted, purpose == Purpose.COPY)
                     .thenApply(checkResults -> new Accepted(accepted, checkResults));
         }).exceptionally(failure -> {
-            throw forFollower(RequestFailedException.unwrapped(failure));
+            Throwable cause = RequestFailedException.unwrapped(failure);
+            throw cause instanceof MalformedStateException || cause instanceof IllegalArgumentException
+                    ? RejectedWrite.byMember("this member can't read the write")
+                    : new CompletionException(cause);
         });
-    }
-
-    private static RuntimeException forFollower(Throwable failure) {
-        if (failure instanceof MalformedStateException || failure instanceof IllegalArgumentException) {
-            return refused("this member can't read the write");
-        } else if (failure instanceof NoLeader) {
-            return withCodes(RequestFailure.NO_LEADER, failure);
-        } else if (failure instanceof OutcomeUnknown) {
-            return new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, String.valueOf(failure.getMessage()));
-        } else if (failure instanceof LimitExceeded limit && limit.kind() == LimitExceeded.Kind.TOO_MANY_REQUESTS) {
-            return new RequestFailedException(RequestFailure.TOO_MANY_REQUESTS, String.valueOf(failure.getMessage()));
-        } else if (failure instanceof RaftConfigException) {
-            return withCodes(RequestFailure.CONFLICT, failure);
-        }
-        return new CompletionException(failure);
-    }
-
-    /** Without the hints of the Java API: the follower adds those for its caller. */
-    private static RequestFailedException withCodes(RequestFailure kind, Throwable failure) {
-        List<CodedViolation> violations = CodedExceptions.violationsOf(failure);
-        return new RequestFailedException(kind, violations.isEmpty() ? String.valueOf(failure.getMessage())
-                : violations.stream().map(it -> it.sentence().strip()).collect(Collectors.joining("; ")), violations);
     }
 
     /** A follower names itself in its writes, and others may pass them on. */
@@ -137,20 +112,21 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
                 now.narrowedTo(rollback.prefix()).diff(now.revision(), rollback.toRevision(), rollback.prefix())
                         .forEach(it -> require(it.name()));
                 if (kind.needsTransaction(now)) {
-                    throw refused("the rollback concerns proposals or planned secrets. Send it to a member");
+                    throw RejectedWrite.byMember("the rollback concerns proposals or planned secrets. Send it to a member");
                 } else if (kind.bringsBackClearText(write, writer.get().localContext())) {
-                    throw refused("the rollback gives a secret a value that is not encrypted yet. Send it to a member");
+                    throw RejectedWrite
+                            .byMember("the rollback gives a secret a value that is not encrypted yet. Send it to a member");
                 }
             }
             return write;
         }
-        throw refused("followers can't send this kind of write");
+        throw RejectedWrite.byMember("followers can't send this kind of write");
     }
 
     private void requireNoSecret(Change change, Predicate<String> isStillSecret) {
         if (change.value() != null && (writer.get().validator().names().isSecret(change.name(), change.value())
                 || isStillSecret.test(change.name()))) {
-            throw refused(PropertyName.printable(RecordKind.propertyOf(change.name()))
+            throw RejectedWrite.byMember(PropertyName.printable(RecordKind.propertyOf(change.name()))
                     + " is secret, and followers can't write secrets. Write it through a member");
         }
     }
@@ -166,17 +142,14 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
             List<String> allowed = prefixes.stream()
                     .filter(it -> profile == null || profile.equals(ParsedName.of(it).profile()))
                     .toList();
-            throw refused("followers may not write " + shown + ". Allowed prefixes"
+            throw RejectedWrite.byMember("followers may not write " + shown + ". Allowed prefixes"
                     + (profile == null ? "" : " with this profile") + ": "
                     + (allowed.isEmpty() ? "none" : String.join(", ", allowed))
                     + " (quarkus.raft-config.followers.write of the members)");
         } else if (names.isForAdministrators(name)) {
-            throw refused("followers can't change log levels, or other properties that need an administrator, such as "
-                    + shown + ". Change it through a member");
+            throw RejectedWrite
+                    .byMember("followers can't change log levels, or other properties that need an administrator, such as "
+                            + shown + ". Change it through a member");
         }
-    }
-
-    private static RequestFailedException refused(String reason) {
-        return new RequestFailedException(RequestFailure.CONFLICT, reason);
     }
 }

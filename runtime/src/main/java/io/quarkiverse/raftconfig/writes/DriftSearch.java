@@ -74,7 +74,7 @@ public final class DriftSearch {
 
     private static void reject(List<ImportDrift> drift) {
         if (!drift.isEmpty()) {
-            throw ChangedByOthers.of(drift);
+            throw new ChangedByOthers(drift);
         }
     }
 

@@ -12,10 +12,8 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
@@ -26,6 +24,7 @@ import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * Makes planned changes on time, while this node leads. Without plans it does nothing. Thread-safe.
@@ -180,9 +179,9 @@ public final class DuePlans {
             }
             written(due);
         }, failure -> {
-            if (begins && isNotAllowed(failure)) {
+            if (begins && failure instanceof RejectedWrite rejected && isPermanent(rejected)) {
                 // The message has the rule, but not the value.
-                write(due.dropped(String.valueOf(failure.getMessage())));
+                write(due.dropped(String.valueOf(rejected.forJavaApi().getMessage())));
             } else if (failure instanceof RevisionMismatch
                     && due.transaction().expectedRevision() == Transaction.ANY_REVISION) {
                 written(due);
@@ -193,9 +192,8 @@ public final class DuePlans {
     }
 
     /** Whether no retry can succeed. */
-    private static boolean isNotAllowed(Throwable failure) {
-        return failure instanceof Refused
-                || (failure instanceof LimitExceeded limit && limit.kind() == LimitExceeded.Kind.TOO_LARGE);
+    private static boolean isPermanent(RejectedWrite rejected) {
+        return rejected.reason() == RejectedWrite.Reason.REFUSED || rejected.reason() == RejectedWrite.Reason.TOO_LARGE;
     }
 
     private synchronized void postpone(NextPlanStep due) {

@@ -8,6 +8,7 @@ import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /**
@@ -40,7 +41,8 @@ record FollowerWriteRecheck(RetryingNodeClient nodeClient, WriteValidator valida
                 : FollowerWriteRecheck::checkResults;
         return CompletableFuture.completedFuture(context).thenCompose(same -> rules.checkAfterRead(pending, same, next))
                 .exceptionallyCompose(failure -> {
-                    Throwable cause = failure.getCause();
+                    Throwable cause = failure.getCause() instanceof RejectedWrite rejected ? rejected.forJavaApi()
+                            : failure.getCause();
                     return CompletableFuture.failedFuture(cause instanceof Refused || cause instanceof NoLeader
                             ? new OutcomeUnknown(
                                     "this member rejects the write, but another one may have made it: " + cause.getMessage())

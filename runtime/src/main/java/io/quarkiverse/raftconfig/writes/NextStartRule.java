@@ -12,10 +12,10 @@ import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ContextArguments;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * {@link WriteRule#NEXT_START}: rejects a write if the application on this node could start before it, but not after it. The
@@ -36,7 +36,7 @@ public record NextStartRule(ApplicationChecks values) {
             return;
         }
         // A follower may be compromised, so it does not learn what the application declares.
-        throw CodedExceptions.refused(write.origin() != Write.Origin.FOLLOWER ? problems
+        throw RejectedWrite.refused(write.origin() != Write.Origin.FOLLOWER ? problems
                 : problems.stream().map(it -> ReasonCode.PREVENTS_START
                         .of("would keep the application of the members from starting after this write").at(it.name()))
                         .distinct().toList());

@@ -3,13 +3,12 @@ package io.quarkiverse.raftconfig.writes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 import io.smallrye.mutiny.Uni;
 
@@ -53,7 +52,8 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
                         () -> checkResults(write.with(Write.Option.DRY_RUN), context, nodeClient.deadline(write.timeout())))
                 .invoke(checkResults -> new UsageRules(validator, write, context, checkResults).checkKnown())
                 .replaceWith(List.<CodedViolation> of())
-                .onFailure(Refused.class).recoverWithItem(refused -> CodedExceptions.violationsOf(refused));
+                .onFailure(failure -> RejectedWrite.is(failure, RejectedWrite.Reason.REFUSED))
+                .recoverWithItem(RejectedWrite::refusalsIn);
     }
 
     /** What {@link WriteRule#OVERRIDES} would find. It leaves at least half of the time to the write itself. */
@@ -81,9 +81,8 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
                 () -> CheckRequests.ofStart(write, context, context.secrets(write)::isSecret), false, true,
                 deadline);
         List<CodedViolation> own = new NextStartRule(validator.values()).problems(write, context);
-        return ofOthers.handle((checkResults, failure) -> failure != null && failure.getCause() instanceof Refused refused
-                ? CombinedCheckResults.NOT_ASKED.alsoRejected(CodedExceptions.violationsOf(refused))
-                : failure == null ? checkResults : CombinedCheckResults.NOT_ASKED)
+        return ofOthers.handle((checkResults, failure) -> failure == null ? checkResults
+                : CombinedCheckResults.NOT_ASKED.alsoRejected(RejectedWrite.refusalsIn(failure.getCause())))
                 .thenApply(checkResults -> checkResults.alsoRejected(own));
     }
 }

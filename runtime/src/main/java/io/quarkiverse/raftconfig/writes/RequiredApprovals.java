@@ -7,6 +7,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * {@link WriteRule#APPROVAL} and {@link WriteRule#PROPOSABLE}: a write of properties in {@code names.approval} becomes a

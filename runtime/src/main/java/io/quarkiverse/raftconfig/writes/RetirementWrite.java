@@ -10,6 +10,7 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** Removes an application: its properties, plans, proposals, tokens and webhooks. Its history stays. */
 public final class RetirementWrite extends WriteKind {

@@ -35,6 +35,7 @@ import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** Returns the properties below a prefix, and their plans, to an earlier revision. */
 public final class RollbackWrite extends WriteKind {

@@ -13,6 +13,7 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * What a {@link WriteRule} can look at, and the code of the short rules. The other rules have a class.

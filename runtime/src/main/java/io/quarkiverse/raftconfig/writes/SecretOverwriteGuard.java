@@ -11,6 +11,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** Without {@code If-Match}, a secret can only be created and not overwritten, because the client can't have read its value. */
 record SecretOverwriteGuard(RetryDetector retries) {

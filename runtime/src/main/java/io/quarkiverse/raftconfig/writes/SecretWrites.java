@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
@@ -22,6 +21,7 @@ import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Keeps the secrets of a write from others: encrypts them for the leader, and leaves them out of checks. Thread-safe. */
@@ -152,7 +152,7 @@ final class SecretWrites {
     private static Transaction bounded(Transaction encrypted) {
         long bytes = bytes(encrypted.changes()) + bytes(encrypted.otherwise());
         if (bytes > ENCRYPTED_BYTES_MAX) {
-            throw new LimitExceeded(LimitExceeded.Kind.TOO_LARGE,
+            throw new RejectedWrite(RejectedWrite.Reason.TOO_LARGE,
                     "after encryption, this write has " + bytes + " bytes; at most "
                             + ENCRYPTED_BYTES_MAX + " are allowed. Split it into several writes");
         }

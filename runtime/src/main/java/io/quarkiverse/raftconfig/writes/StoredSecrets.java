@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
@@ -31,6 +30,7 @@ import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.RecordKind.Encryption;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * Encrypts stored secrets that are in clear text or encrypted with an old key. Then it deletes the history, the old log and old
@@ -54,7 +54,7 @@ public record StoredSecrets(RetryingNodeClient nodeClient, WriteValidator valida
 
     /**
      * Fails with a {@link RejectedWrite} if {@code secrets.key} is not set, or can't be used yet.
-     * Fails with {@link Refused} if an application lacks it.
+     * Fails with a {@link RejectedWrite} if an application lacks it.
      *
      * @param by the caller; empty if unknown
      */

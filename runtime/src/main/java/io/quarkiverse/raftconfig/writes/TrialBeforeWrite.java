@@ -9,11 +9,8 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.RevisionMismatch;
-import io.quarkiverse.raftconfig.TrialFailed;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
@@ -29,8 +26,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TrialConflicts;
 import io.quarkiverse.raftconfig.raft.Bytes;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** Lets instances try the values of one write before it is made. Thread-safe. */
 public final class TrialBeforeWrite {
@@ -144,16 +141,16 @@ public final class TrialBeforeWrite {
     private static Bytes encoded(Transaction transaction) {
         Bytes encoded = Bytes.wrap(CommandCodec.encode(new Transaction("", null, null, transaction.changes())));
         if (encoded.length() > BYTES_MAX) {
-            throw new LimitExceeded(LimitExceeded.Kind.TOO_LARGE, "a trial of " + encoded.length()
+            throw new RejectedWrite(RejectedWrite.Reason.TOO_LARGE, "a trial of " + encoded.length()
                     + " bytes; at most " + BYTES_MAX + " can be tried. Split it into several writes");
         }
         return encoded;
     }
 
-    private static RaftConfigException failure(Verdict verdict, List<String> names, PublishedState now) {
+    private static RuntimeException failure(Verdict verdict, List<String> names, PublishedState now) {
         if (verdict.reason() == Reason.OBJECTED) {
             boolean isOne = names.size() == 1;
-            return CodedExceptions.refused(verdict.results().stream()
+            return RejectedWrite.refused(verdict.results().stream()
                     .map(it -> ReasonCode.TRIAL_OBJECTED.of((isOne ? "was tried: " : "has failed: ") + it.shown())
                             .with("instance", PropertyName.printable(it.instance()))
                             .at(isOne ? PropertyName.printable(names.get(0)) : "trial"))
@@ -164,7 +161,7 @@ public final class TrialBeforeWrite {
                     first == null ? 0 : first.revision());
         }
         return verdict.reason() == Reason.UNJUDGED
-                ? CodedExceptions.create(ReasonCode.TRIAL_UNJUDGED.of(verdict.why()), TrialFailed::new)
-                : new TrialFailed(verdict.why());
+                ? RejectedWrite.of(RejectedWrite.Reason.TRIAL_FAILED, ReasonCode.TRIAL_UNJUDGED.of(verdict.why()))
+                : new RejectedWrite(RejectedWrite.Reason.TRIAL_FAILED, verdict.why());
     }
 }

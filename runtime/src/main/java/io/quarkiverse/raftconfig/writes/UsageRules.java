@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
@@ -21,10 +20,10 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.WriteRule.Choice;
 
 /**
@@ -153,10 +152,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
             return;
         }
         CodedReason reason = ReasonCode.UNCHECKED.of(PropertyName.shortened(missing, application -> application));
-        throw CodedExceptions.<RuntimeException> create(reason,
-                message -> write.origin() == Write.Origin.HTTP
-                        ? RejectedWrite.unchecked(missing, message)
-                        : new NoLeader(message));
+        throw RejectedWrite.unchecked(missing, reason);
     }
 
     /** {@link WriteRule#TRIABLE}. */

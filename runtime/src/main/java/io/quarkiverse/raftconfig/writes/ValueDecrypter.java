@@ -6,12 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** Decrypts the stored values that a write brings back, and collects those that this node can't decrypt. */
 final class ValueDecrypter {
@@ -36,7 +36,7 @@ final class ValueDecrypter {
         return clear == null ? null : clear.value();
     }
 
-    /** @throws Refused if a value could not be decrypted */
+    /** @throws RejectedWrite if a value could not be decrypted */
     void throwIfUnreadable() {
         WriteErrors.refuse(unreadable);
     }

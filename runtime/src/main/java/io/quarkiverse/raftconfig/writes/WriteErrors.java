@@ -4,7 +4,6 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.RaftConfigException;
-import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -13,25 +12,25 @@ import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
-/** The exceptions of the Java API with which a write is rejected. */
+/** The exceptions with which a write is rejected. */
 final class WriteErrors {
     private WriteErrors() {
     }
 
-    /** @throws Refused unless there are none */
+    /** @throws RejectedWrite unless there are none */
     static void refuse(List<CodedViolation> violations) {
         if (!violations.isEmpty()) {
-            throw CodedExceptions.refused(violations);
+            throw RejectedWrite.refused(violations);
         }
     }
 
-    static Refused refused(String name, CodedReason reason) {
-        return CodedExceptions.refused(List.of(reason.at(PropertyName.printable(name))));
+    static RejectedWrite refused(String name, CodedReason reason) {
+        return RejectedWrite.refused(List.of(reason.at(PropertyName.printable(name))));
     }
 
     /** For the compares that a plan or a proposal has added to a write. */
@@ -39,7 +38,7 @@ final class WriteErrors {
         return new RevisionMismatch(RecordKind.propertyOf(command.compares().get(0).name()), outcome.revision());
     }
 
-    static Refused keyReused() {
+    static RejectedWrite keyReused() {
         return refused("Idempotency-Key", ReasonCode.IDEMPOTENCY_KEY_REUSED.of());
     }
 

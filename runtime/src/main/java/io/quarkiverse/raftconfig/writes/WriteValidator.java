@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
@@ -27,10 +26,10 @@ import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** What the settings and the application on this node allow: names, values and sizes. No message contains a value. */
 public record WriteValidator(WriteLimits limits, ApplicationChecks values, SecretEncryption encryption) {
@@ -64,8 +63,8 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
         Change meant = RecordKind.meant(change);
         try {
             checkSizes(meant);
-        } catch (LimitExceeded e) {
-            return CodedExceptions.reasonOf(e);
+        } catch (RejectedWrite tooLarge) {
+            return tooLarge.violations().get(0).reason();
         }
         List<CodedViolation> violations = new ArrayList<>();
         addProblems(violations, meant, this::problemsOfNewValue, names()::isSecret);
@@ -212,7 +211,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
         }
     }
 
-    /** @throws LimitExceeded if a name or value is too large, or all are together */
+    /** @throws RejectedWrite if a name or value is too large, or all are together */
     public void checkSizesOfImport(Stream<Change> changes) {
         checkSizesOfMany("an import has ", changes.map(RecordKind::meant));
     }
@@ -241,7 +240,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
     }
 
     /** @param count of the compares and changes of a write */
-    public LimitExceeded tooManyOperations(String count) {
+    public RejectedWrite tooManyOperations(String count) {
         return tooLarge("a write has " + count + " compares and changes", limits.transactionOperations(),
                 "limits.transaction-operations");
     }
@@ -260,12 +259,12 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
         return nameBytes + valueBytes + (change.expectation() instanceof Expectation.WithValue with ? bytes(with.value()) : 0);
     }
 
-    private static LimitExceeded tooLarge(String what, long allowed, String setting) {
+    private static RejectedWrite tooLarge(String what, long allowed, String setting) {
         return tooLarge(ReasonCode.LIMIT_EXCEEDED.of(what, allowed, "quarkus.raft-config." + setting));
     }
 
-    private static LimitExceeded tooLarge(CodedReason reason) {
-        return CodedExceptions.create(reason, message -> new LimitExceeded(LimitExceeded.Kind.TOO_LARGE, message));
+    private static RejectedWrite tooLarge(CodedReason reason) {
+        return RejectedWrite.of(RejectedWrite.Reason.TOO_LARGE, reason);
     }
 
     private static long bytes(String text) {

@@ -54,22 +54,26 @@ class ReasonCodeTest {
     }
 
     @Test
-    void theJavaApiNamesItsOwnWayOutAndKeepsTheCode() {
+    void onlyTheJavaApiNamesItsOwnWayOut() {
         CodedViolation reserved = ReasonCode.NAME_RESERVED.of("a").at("b");
-        Refused refused = CodedExceptions.refused(List.of(reserved));
-        assertThat(refused).hasMessageEndingWith("use WriteOptions.withAt or withUntil").hasNoCause();
-        assertThat(CodedExceptions.violationsOf(refused)).containsExactly(reserved);
+        RejectedWrite refused = RejectedWrite.refused(List.of(reserved));
+        assertThat(refused).hasMessage(reserved.sentence());
+        assertThat(refused.violations()).containsExactly(reserved);
+        assertThat(refused.forJavaApi()).isInstanceOf(Refused.class)
+                .hasMessageEndingWith("use WriteOptions.withAt or withUntil").hasNoCause().hasNoSuppressedExceptions();
 
         CodedReason unjudged = ReasonCode.TRIAL_UNJUDGED.of("nothing has used the values");
-        TrialFailed failed = CodedExceptions.create(unjudged, TrialFailed::new);
-        assertThat(failed).hasMessageEndingWith("use WriteOptions.acceptingUnjudged");
-        assertThat(CodedExceptions.reasonOf(failed)).isEqualTo(unjudged);
+        RejectedWrite failed = RejectedWrite.of(RejectedWrite.Reason.TRIAL_FAILED, unjudged);
+        assertThat(failed.violations()).containsExactly(unjudged.at(""));
+        assertThat(failed.forJavaApi()).isInstanceOf(TrialFailed.class)
+                .hasMessageEndingWith("use WriteOptions.acceptingUnjudged");
     }
 
     @Test
-    void anExceptionWithoutCodesKeepsItsText() {
-        assertThat(CodedExceptions.violationsOf(new Refused(List.of(new Refused.Violation("a", "is wrong")))))
-                .containsExactly(new CodedReason("unspecified", Map.of(), "is wrong").at("a"));
-        assertThat(CodedExceptions.reasonOf(new TrialFailed("no"))).isNull();
+    void aRejectionWithoutCodesKeepsItsText() {
+        RejectedWrite failed = new RejectedWrite(RejectedWrite.Reason.TRIAL_FAILED, "no");
+        assertThat(failed.violations()).isEmpty();
+        assertThat(failed.forJavaApi()).isInstanceOf(TrialFailed.class).hasMessage("no");
+        assertThat(RejectedWrite.byMember("no").forJavaApi()).isInstanceOf(Refused.class).hasMessage("write is rejected: no");
     }
 }

@@ -28,7 +28,6 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
-import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -36,6 +35,7 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Role;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
@@ -128,7 +128,7 @@ class FollowingNodesTest {
                 it -> assertThat(it.repeated()).isTrue());
 
         // when it writes elsewhere, then that is rejected
-        assertThatThrownBy(() -> write(follower, "greeting", "hello")).cause().isInstanceOf(RequestFailedException.class)
+        assertThatThrownBy(() -> write(follower, "greeting", "hello")).cause().isInstanceOf(RejectedWrite.class)
                 .hasMessageContaining("followers may not write greeting");
 
         // and a linearizable read shows what was written through the member just before

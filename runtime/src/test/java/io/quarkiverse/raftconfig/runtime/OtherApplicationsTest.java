@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
@@ -39,10 +38,10 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.log.Logged;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
@@ -287,7 +286,7 @@ class OtherApplicationsTest {
     }
 
     private List<CodedViolation> rejections(EmbeddedNode through, String name, String value, boolean isDryRun) {
-        return CodedExceptions.violationsOf(catchThrowableOfType(Refused.class, () -> write(through, name, value, isDryRun)));
+        return RejectedWrite.refusalsIn(catchThrowableOfType(RejectedWrite.class, () -> write(through, name, value, isDryRun)));
     }
 
     private void write(EmbeddedNode through, String name, String value, boolean isDryRun) {

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.cluster.disk.MapDbRaftStore;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
@@ -31,6 +30,7 @@ import io.quarkiverse.raftconfig.raft.Entry;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Payload;
 import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.client.AnyThread;
 import io.quarkiverse.raftconfig.writes.client.InMemoryNode;
 
@@ -84,6 +84,6 @@ class LargestImportTest {
         // when it has more secrets than a file may have
         assertThatThrownBy(
                 () -> encrypted(importOf(20)))
-                .hasCauseInstanceOf(LimitExceeded.class);
+                .cause().hasFieldOrPropertyWithValue("reason", RejectedWrite.Reason.TOO_LARGE);
     }
 }

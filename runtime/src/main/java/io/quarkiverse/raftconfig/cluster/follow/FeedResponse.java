@@ -11,6 +11,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
 import io.quarkiverse.raftconfig.cluster.ask.model.StaleReader;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** The response to a {@link FeedRequest}. */
 public sealed interface FeedResponse {
@@ -92,7 +93,7 @@ public sealed interface FeedResponse {
 
     /**
      * @param reason for the caller; contains no value of a property
-     * @param violations the same with codes, as in {@code CodedExceptions.violationsOf}; empty if the sender has none
+     * @param violations the same with codes, as in {@code RejectedWrite.violations}; empty if the sender has none
      */
     record Failed(FailureCause kind, String reason, List<CodedViolation> violations) implements FeedResponse {
         public Failed {

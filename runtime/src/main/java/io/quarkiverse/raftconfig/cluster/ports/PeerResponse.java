@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** The answer to a {@link PeerRequest}. */
 public sealed interface PeerResponse {
@@ -79,8 +80,12 @@ public sealed interface PeerResponse {
     record Failed(RequestFailure kind, String reason) implements PeerResponse {
         /** The answer to a request that failed here. */
         public static Failed of(Throwable failure) {
-            RequestFailure kind = RequestFailedException.cause(failure) instanceof RequestFailedException rejected
-                    ? rejected.kind()
+            Throwable cause = RequestFailedException.unwrapped(failure);
+            if (cause instanceof RejectedWrite) {
+                // The released protocol has no code of its own for it. WriteToLeader converts it back.
+                return new Failed(RequestFailure.CONFLICT, String.valueOf(cause.getMessage()));
+            }
+            RequestFailure kind = cause instanceof RequestFailedException failed ? failed.kind()
                     : RequestFailure.OUTCOME_UNKNOWN;
             return new Failed(kind, RequestFailedException.describe(failure));
         }

@@ -1,30 +1,18 @@
 package io.quarkiverse.raftconfig.cluster.ports;
 
-import java.util.List;
 import java.util.concurrent.CompletionException;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
-/** A request that was not done, or of which nobody knows whether it was. */
+/** A node could not carry out a request, or does not know its outcome. A rejection is a {@link RejectedWrite} instead. */
 public final class RequestFailedException extends RuntimeException {
     private final RequestFailure kind;
-    private final transient List<CodedViolation> violations;
 
     public RequestFailedException(RequestFailure kind, String reason) {
-        this(kind, reason, List.of());
-    }
-
-    /** @param violations why a member has rejected the write of a follower; empty if the reason has no code */
-    public RequestFailedException(RequestFailure kind, String reason, List<CodedViolation> violations) {
         super(reason);
         this.kind = kind;
-        this.violations = List.copyOf(violations);
-    }
-
-    public List<CodedViolation> violations() {
-        return violations;
     }
 
     public RequestFailure kind() {
@@ -41,7 +29,7 @@ public final class RequestFailedException extends RuntimeException {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
-    /** The same for a caller. Only our own messages are quoted: another one may contain the value of a property. */
+    /** Describes a failure for a caller. Quotes only our own messages, because others may contain the value of a property. */
     public static String describe(@Nullable Throwable failure) {
         Throwable cause = cause(failure);
         if (cause instanceof RequestFailedException || cause instanceof PeerTransport.AnswerLostException) {

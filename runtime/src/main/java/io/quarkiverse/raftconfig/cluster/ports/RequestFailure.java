@@ -14,6 +14,6 @@ public enum RequestFailure {
     MEMBERSHIP_MISMATCH,
     /** Not done: another change of the members is in progress. */
     CHANGE_IN_PROGRESS,
-    /** Not done: it conflicts with the current state, and the reason says how. */
+    /** Not done: an operation on the cluster, such as a transfer of the leadership, conflicts with its current state. */
     CONFLICT
 }

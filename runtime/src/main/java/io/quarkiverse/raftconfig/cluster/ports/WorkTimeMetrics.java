@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * Passes the durations of a node's work to the application's metrics and traces. Measures nothing until there are any.
@@ -62,9 +63,12 @@ public final class WorkTimeMetrics {
     }
 
     public static String reason(@Nullable Throwable failure) {
-        return RequestFailedException.cause(failure) instanceof RequestFailedException failed
-                ? failed.kind().name().toLowerCase(Locale.ROOT)
-                : "failed";
+        Throwable cause = RequestFailedException.cause(failure);
+        if (cause instanceof RejectedWrite rejected) {
+            // These labels are released.
+            return rejected.reason() == RejectedWrite.Reason.UNCHECKED ? "no_leader" : "conflict";
+        }
+        return cause instanceof RequestFailedException failed ? failed.kind().name().toLowerCase(Locale.ROOT) : "failed";
     }
 
     /** Measures a write, and shows it in the trace of its caller. */

@@ -25,10 +25,10 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.CancelPlanWrite;
 import io.quarkiverse.raftconfig.writes.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.CompletedWrite;
-import io.quarkiverse.raftconfig.writes.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.RollbackWrite;
 import io.quarkiverse.raftconfig.writes.TrialBeforeWrite;
 import io.quarkiverse.raftconfig.writes.Write;
@@ -92,17 +92,23 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
     public Uni<Long> rollback(long toRevision, String prefix, WriteOptions options) {
         Transaction rollback = ApiConversion.rollback(toRevision, options);
         Uni<Long> made = client.by(options)
-                .flatMap(by -> client.write(write(new RollbackWrite(toRevision, prefix), rollback.named(by), options)))
+                .flatMap(by -> send(write(new RollbackWrite(toRevision, prefix), rollback.named(by), options)))
                 .map(completed -> completed.rollback().revision());
         return awaitingBeans(made, Long::longValue, options);
     }
 
     private Uni<Outcome.Applied> write(Transaction transaction, WriteOptions options) {
         Uni<CompletedWrite> made = client.by(options)
-                .flatMap(by -> client.write(write(ChangeWrite.KIND, transaction.named(by), options)
+                .flatMap(by -> send(write(ChangeWrite.KIND, transaction.named(by), options)
                         .scheduled(WriteSchedule.of(options.at(), options.until()))
                         .tried(trial != null ? trial : TrialBeforeWrite.of(options))));
         return awaitingBeans(made.map(completed -> clear(completed.applied())), Outcome.Applied::revision, options);
+    }
+
+    /** Every write of the Java API passes here, so this is where a rejection becomes one of its exceptions. */
+    Uni<CompletedWrite> send(Write write) {
+        return client.write(write).onFailure()
+                .transform(failure -> failure instanceof RejectedWrite rejected ? rejected.forJavaApi() : failure);
     }
 
     /** See {@link WriteOptions#awaitingBeans}. */
@@ -149,12 +155,10 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
     public Uni<Boolean> cancelPlanned(String name) {
         WriteOptions options = WriteOptions.DEFAULTS;
         return client.by(options)
-                .flatMap(by -> client
-                        .write(write(new CancelPlanWrite(name), new Transaction(by, null, null, List.of()), options)))
+                .flatMap(by -> send(write(new CancelPlanWrite(name), new Transaction(by, null, null, List.of()), options)))
                 .map(completed -> true)
                 // Nothing is planned.
-                .onFailure(failure -> failure instanceof RejectedWrite rejected
-                        && rejected.reason() == RejectedWrite.Reason.NOT_FOUND)
+                .onFailure(failure -> RejectedWrite.is(failure, RejectedWrite.Reason.NOT_FOUND))
                 .recoverWithItem(false);
     }
 

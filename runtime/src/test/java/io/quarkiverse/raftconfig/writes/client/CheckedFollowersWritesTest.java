@@ -13,9 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerWritePolicy;
-import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
@@ -26,6 +25,7 @@ import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 
@@ -63,14 +63,13 @@ class CheckedFollowersWritesTest {
         Transaction removal = new Transaction("", null, "key", List.of(new Change("shop.name", null, Expectation.none())));
         Transaction later = Plans.planned(removal, PlannedTime.after(Duration.ofHours(1)), null, member.state(), false);
         for (Transaction write : List.of(removal, later)) {
-            assertThatThrownBy(() -> accepted(write)).cause().isInstanceOf(RequestFailedException.class)
+            assertThatThrownBy(() -> accepted(write)).cause().isInstanceOf(RejectedWrite.class)
                     .hasMessage("shop.name would keep the application of the members from starting after this write");
         }
 
         // and a copy that it sends after a lost connection is not made either
         assertThatThrownBy(() -> writes.accepted("f", CommandCodec.encode(removal), FollowerWritePolicy.Purpose.COPY, 5_000)
-                .toCompletableFuture().join()).cause().isInstanceOfSatisfying(RequestFailedException.class,
-                        it -> assertThat(it.kind()).isEqualTo(RequestFailure.OUTCOME_UNKNOWN));
+                .toCompletableFuture().join()).cause().isInstanceOf(OutcomeUnknown.class);
 
         // and other writes need no read
         int reads = member.linearizableReads;

@@ -35,7 +35,7 @@ class LongNamesTest {
                 Duration.ofMinutes(1));
 
         // then
-        assertThatThrownBy(() -> client.write(write).await().indefinitely()).isInstanceOf(Refused.class)
+        assertThatThrownBy(() -> TestWrites.send(client, write).await().indefinitely()).isInstanceOf(Refused.class)
                 .hasMessageContaining("at most 255 bytes");
     }
 
@@ -47,6 +47,6 @@ class LongNamesTest {
         Write write = Write.of(Write.Origin.JAVA, ChangeWrite.KIND,
                 new Transaction("ann", null, null, List.of(new Change(name, "1", Expectation.none()))), Duration.ofMinutes(1));
 
-        assertThatThrownBy(() -> client.write(write).await().indefinitely()).isInstanceOf(Refused.class);
+        assertThatThrownBy(() -> TestWrites.send(client, write).await().indefinitely()).isInstanceOf(Refused.class);
     }
 }

@@ -25,10 +25,9 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.ApprovalWrite;
 import io.quarkiverse.raftconfig.writes.ChangeWrite;
-import io.quarkiverse.raftconfig.writes.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.WriteSchedule;
@@ -54,7 +53,8 @@ class ProposedWritesTest {
         // then nothing is proposed, and the error has the reason and its code
         assertThatThrownBy(() -> propose("x", "1")).hasFieldOrPropertyWithValue("reason", RejectedWrite.Reason.CONFLICT)
                 .hasMessageContaining("feature level of the cluster can't be raised to 5")
-                .extracting(CodedExceptions::reasonOf).hasFieldOrPropertyWithValue("code", "approval-unavailable");
+                .isInstanceOfSatisfying(RejectedWrite.class, it -> assertThat(it.violations()).singleElement()
+                        .hasFieldOrPropertyWithValue("reason.code", "approval-unavailable"));
         assertThat(store.list("")).isEmpty();
 
         // when it is updated, then the proposal is made

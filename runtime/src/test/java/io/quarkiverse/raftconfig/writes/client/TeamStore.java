@@ -160,6 +160,6 @@ final class TeamStore {
     }
 
     CompletableFuture<CompletedWrite> send(Write write) {
-        return client().write(write).subscribeAsCompletionStage();
+        return TestWrites.send(client(), write).subscribeAsCompletionStage();
     }
 }

@@ -20,19 +20,24 @@ public final class TestWrites {
     }
 
     public static Uni<Outcome.Applied> write(ConfigClient client, Transaction transaction, Duration timeout) {
-        return client.write(change(transaction, timeout)).map(CompletedWrite::applied);
+        return send(client, change(transaction, timeout)).map(CompletedWrite::applied);
     }
 
     public static Uni<Outcome.Applied> preview(ConfigClient client, Transaction transaction, Duration timeout) {
-        return client.write(change(transaction, timeout).with(Write.Option.DRY_RUN)).map(CompletedWrite::applied);
+        return send(client, change(transaction, timeout).with(Write.Option.DRY_RUN)).map(CompletedWrite::applied);
     }
 
     public static Uni<Outcome.RolledBack> rollBack(ConfigClient client, Rollback rollback, Duration timeout) {
-        return client.write(of(rollback, timeout)).map(CompletedWrite::rollback);
+        return send(client, of(rollback, timeout)).map(CompletedWrite::rollback);
     }
 
     public static Uni<Outcome.RolledBack> preview(ConfigClient client, Rollback rollback, Duration timeout) {
-        return client.write(of(rollback, timeout).with(Write.Option.DRY_RUN)).map(CompletedWrite::rollback);
+        return send(client, of(rollback, timeout).with(Write.Option.DRY_RUN)).map(CompletedWrite::rollback);
+    }
+
+    /** Fails with the exceptions of the Java API. */
+    static Uni<CompletedWrite> send(ConfigClient client, Write write) {
+        return new UniConfigStore(client).send(write);
     }
 
     public static Write change(Transaction transaction, Duration timeout) {
@@ -50,8 +55,8 @@ public final class TestWrites {
     public record Restoring(ConfigClient client) {
         /** @return the restored revision */
         public Uni<Long> restore(Backup backup, boolean isDryRun, Duration timeout) {
-            return client
-                    .write(Write.of(Write.Origin.HTTP, new RestoreWrite(backup), new Transaction("", null, null, List.of()),
+            return send(client,
+                    Write.of(Write.Origin.HTTP, new RestoreWrite(backup), new Transaction("", null, null, List.of()),
                             timeout).with(Write.Option.DRY_RUN, isDryRun))
                     .map(written -> ((Outcome.Restored) written.outcome()).revision());
         }

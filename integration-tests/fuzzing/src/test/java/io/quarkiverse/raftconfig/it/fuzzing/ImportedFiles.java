@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.rest.files.FileFormat;
 import io.quarkiverse.raftconfig.rest.files.FileLimits;
 import io.quarkiverse.raftconfig.rest.files.FlagdFile;
@@ -126,8 +127,8 @@ record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements
     private static void unlessRejected(Runnable reading) {
         try {
             reading.run();
-        } catch (Problem | LimitExceeded rejected) {
-            // Both become responses with a code.
+        } catch (Problem | LimitExceeded | RejectedWrite rejected) {
+            // All become responses with a code.
         }
     }
 

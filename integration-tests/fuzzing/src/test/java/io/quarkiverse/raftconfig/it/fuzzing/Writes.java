@@ -12,7 +12,6 @@ import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerWritePolicy;
-import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Command;
@@ -20,6 +19,7 @@ import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
@@ -85,7 +85,7 @@ final class Writes {
                 accepted = new CheckedFollowersWrites(List.of(""), client::writer, member::state)
                         .accepted("f", input, FollowerWritePolicy.Purpose.WRITE, 60_000).toCompletableFuture().join().command();
             } catch (CompletionException e) {
-                if (e.getCause() instanceof RequestFailedException) {
+                if (e.getCause() instanceof RejectedWrite || e.getCause() instanceof RaftConfigException) {
                     return;
                 }
                 throw e;

@@ -3,7 +3,6 @@ package io.quarkiverse.raftconfig.rest.http;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -16,17 +15,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
-import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionCompacted;
 import io.quarkiverse.raftconfig.RevisionMismatch;
-import io.quarkiverse.raftconfig.TrialFailed;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.ChangedByOthers;
-import io.quarkiverse.raftconfig.writes.RejectedWrite;
 
 /** An error response (RFC 9457). It never has the value of a property. */
 public final class Problem extends RuntimeException {
@@ -193,39 +189,16 @@ public final class Problem extends RuntimeException {
     }
 
     public static Problem of(Throwable failure) {
-        Problem problem = ofType(failure);
-        CodedReason reason = CodedExceptions.reasonOf(failure);
-        return reason == null || problem.body.has("violations") ? problem : problem.because(reason);
-    }
-
-    private static Problem ofType(Throwable failure) {
         if (failure instanceof Problem problem) {
             return problem;
         } else if (failure instanceof RevisionMismatch mismatch) {
             return mismatch(mismatch, text(mismatch));
-        } else if (failure instanceof Refused refused) {
-            return refused(CodedExceptions.violationsOf(refused));
         } else if (failure instanceof RevisionCompacted compacted) {
             return compacted(compacted.revision(), compacted.oldestRevision());
         } else if (failure instanceof LimitExceeded limit) {
             return limit(limit);
-        } else if (failure instanceof TrialFailed) {
-            return conflict(text(failure));
-        } else if (failure instanceof ChangedByOthers changed) {
-            Problem problem = conflict(text(failure));
-            PropertyViews.addDrift(problem.body, changed.drift());
-            return problem;
         } else if (failure instanceof RejectedWrite rejected) {
-            return switch (rejected.reason()) {
-                case INVALID -> invalid(rejected.field(),
-                        Objects.requireNonNullElse(CodedExceptions.reasonOf(failure),
-                                ReasonCode.INVALID_INPUT.of(text(failure))));
-                case NO_AUTHOR -> secondPerson(text(failure));
-                case NO_CONDITION -> preconditionRequired(text(failure));
-                case NOT_FOUND -> notFound(text(failure));
-                case CONFLICT -> conflict(text(failure));
-                case UNCHECKED -> unchecked(rejected);
-            };
+            return ofRejection(rejected);
         } else if (failure instanceof NoLeader) {
             return new Problem(503, "no-leader", "No leader can be reached", text(failure)).retryLater();
         } else if (failure instanceof OutcomeUnknown) {
@@ -237,6 +210,25 @@ public final class Problem extends RuntimeException {
             return ofNode(failed);
         }
         return new Problem(500, "internal-error", "Unexpected error", "The log of this node has the details");
+    }
+
+    private static Problem ofRejection(RejectedWrite rejected) {
+        List<CodedViolation> violations = rejected.violations();
+        Problem problem = switch (rejected.reason()) {
+            case REFUSED -> refused(violations);
+            case INVALID -> invalid(violations);
+            case TOO_LARGE -> tooLarge(text(rejected));
+            case NO_AUTHOR -> secondPerson(text(rejected));
+            case NO_CONDITION -> preconditionRequired(text(rejected));
+            case NOT_FOUND -> notFound(text(rejected));
+            case CONFLICT, TRIAL_FAILED -> conflict(text(rejected));
+            // A follower does not learn the applications, so it can't list them.
+            case UNCHECKED -> rejected.applications().isEmpty() ? of(new NoLeader(text(rejected))) : unchecked(rejected);
+        };
+        if (rejected instanceof ChangedByOthers changed) {
+            PropertyViews.addDrift(problem.body, changed.drift());
+        }
+        return violations.isEmpty() || problem.body.has("violations") ? problem : problem.because(violations.get(0).reason());
     }
 
     private static Problem unchecked(RejectedWrite rejected) {

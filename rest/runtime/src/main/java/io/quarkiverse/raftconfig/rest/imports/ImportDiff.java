@@ -17,15 +17,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
@@ -51,7 +50,7 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
      * @param obstacle why a valid change can't be made, such as a missing trial; null if it can
      * @param drifted returns the names of those differences that the import leaves as they are
      * @throws Problem if some properties can't be stored, and the client has not asked to skip them
-     * @throws LimitExceeded in the same case, if a name or value is too large
+     * @throws RejectedWrite in the same case, if a name or value is too large
      */
     static ImportDiff of(PropertyFiles.Import file, ConfigTable now, WriteValidator validator,
             Function<Change, @Nullable CodedReason> obstacle, Function<List<Change>, Set<String>> drifted) {
@@ -252,7 +251,7 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
                 .anyMatch(it -> it.getValue() != null && !leftOut.contains(RequestChecks.printable(it.getKey())));
         // An export of a store that only has secrets has no values either, but it changes nothing.
         if (!hasValues && !file.values().isEmpty() && !(skipped.isEmpty() && changes.isEmpty())) {
-            throw CodedExceptions.refused(Stream.concat(
+            throw RejectedWrite.refused(Stream.concat(
                     Stream.of(ReasonCode.NOTHING_TO_IMPORT.of().at("body")),
                     skipped.stream()).limit(WriteValidator.IMPORT_VIOLATIONS_MAX).toList());
         }

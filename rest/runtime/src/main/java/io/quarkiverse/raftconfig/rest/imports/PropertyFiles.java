@@ -28,7 +28,6 @@ import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
@@ -39,10 +38,10 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
@@ -349,11 +348,11 @@ public final class PropertyFiles {
         Set<String> variables = file.content().variables();
         file.request().memory().addForStored(MemoryEstimates.ofReplaced(diff.changes(), draft.before()));
         return client.write(draft.write().with(Write.Option.AFTER_READ))
-                .onFailure(it -> it instanceof Refused && !variables.isEmpty())
+                .onFailure(it -> RejectedWrite.is(it, RejectedWrite.Reason.REFUSED) && !variables.isEmpty())
                 .transform(refused -> VariableNames.explain(refused, variables))
-                .onFailure(it -> it instanceof Refused && !file.options().skipsRefused()
+                .onFailure(it -> RejectedWrite.is(it, RejectedWrite.Reason.REFUSED) && !file.options().skipsRefused()
                         && diff.withoutHalves(client, usageAnalyzer).changes().size() < diff.changes().size())
-                .transform(refused -> Problem.notImported(false, CodedExceptions.violationsOf(refused)))
+                .transform(refused -> Problem.notImported(false, RejectedWrite.refusalsIn(refused)))
                 .flatMap(completed -> file.request().memory().run(() -> response(completed, draft)));
     }
 

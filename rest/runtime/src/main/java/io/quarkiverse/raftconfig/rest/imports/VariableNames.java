@@ -23,8 +23,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.Problem;
@@ -124,7 +124,7 @@ public record VariableNames(Function<Predicate<ApplicationBuild>, Uni<List<Schem
 
     /** Adds to the rejection of an unused variable why it has kept its name. */
     static Throwable explain(Throwable refused, Set<String> unresolved) {
-        return CodedExceptions.refused(CodedExceptions.violationsOf(refused).stream()
+        return RejectedWrite.refused(RejectedWrite.refusalsIn(refused).stream()
                 .map(it -> unresolved.contains(it.name()) && it.reason().is(ReasonCode.UNUSED_NAME)
                         ? ReasonCode.UNUSED_NAME.of("is a variable that sets no declared property, and " + it.message())
                                 .at(it.name())

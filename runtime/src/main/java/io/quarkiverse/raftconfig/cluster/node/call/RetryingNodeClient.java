@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.node.call;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -15,7 +14,6 @@ import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
@@ -28,15 +26,11 @@ import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.reason.CodedExceptions;
-import io.quarkiverse.raftconfig.reason.CodedReason;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
-import io.quarkiverse.raftconfig.reason.ContextArguments;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * Sends reads and writes through the node of this process, and retries them where that is safe. Stages complete on any thread,
- * and fail with the exceptions of the Java API.
+ * and fail with a {@link RejectedWrite}, or with an exception of the Java API such as {@link NoLeader}.
  */
 public final class RetryingNodeClient {
     private static final long RETRY_MILLIS = 50;
@@ -80,7 +74,7 @@ public final class RetryingNodeClient {
     public CompletableFuture<PublishedState> readingForDryRun(StampedCommand write, Deadline deadline,
             Consumer<CombinedCheckResults> checkResults) {
         return withApiFailure(node instanceof FollowerNode follower
-                ? orRefused(follower.readForDryRun(write, deadline.leftMillis(), checkResults))
+                ? follower.readForDryRun(write, deadline.leftMillis(), checkResults)
                 : node.readLinearizable(deadline.leftMillis()));
     }
 
@@ -89,7 +83,7 @@ public final class RetryingNodeClient {
      * runs on a thread that may block.
      *
      * @param isForFollower whether a follower has sent the write to this member
-     * @return fails with {@link Refused} if one of them rejects the write
+     * @return fails with a {@link RejectedWrite} if one of them rejects the write
      */
     public CompletableFuture<CombinedCheckResults> askingOthers(Supplier<CheckRequest> checkRequest, boolean isForFollower,
             boolean isDryRun, Deadline deadline) {
@@ -98,7 +92,7 @@ public final class RetryingNodeClient {
         return (answer.isDone() ? answer : answer.thenApplyAsync(Function.identity(), thread.others()))
                 .thenApply(checkResults -> {
                     if (!checkResults.violations().isEmpty()) {
-                        throw CodedExceptions.refused(checkResults.violations());
+                        throw RejectedWrite.refused(checkResults.violations());
                     }
                     return checkResults;
                 });
@@ -115,34 +109,9 @@ public final class RetryingNodeClient {
         if (deadline.isOver()) {
             return CompletableFuture.failedFuture(new NoLeader("the timeout expired before the write was sent to a leader"));
         }
-        return withApiFailure(orRefused(node instanceof FollowerNode follower
+        return withApiFailure(node instanceof FollowerNode follower
                 ? follower.propose(command, deadline.leftMillis(), checkResults)
-                : node.propose(command, deadline.leftMillis())));
-    }
-
-    /** A member may reject the write of a follower. */
-    private static <T> CompletionStage<T> orRefused(CompletionStage<T> stage) {
-        return stage.exceptionallyCompose(failure -> {
-            Throwable cause = RequestFailedException.unwrapped(failure);
-            return CompletableFuture.failedFuture(
-                    cause instanceof RequestFailedException failed && failed.kind() == RequestFailure.CONFLICT
-                            ? CodedExceptions.refused(violationsOfMember(failed))
-                            : cause);
-        });
-    }
-
-    /** They are all about the write as a whole, as with a member of an earlier version, which sends only one text. */
-    private static List<CodedViolation> violationsOfMember(RequestFailedException failed) {
-        List<CodedViolation> violations = failed.violations().isEmpty()
-                ? List.of(ReasonCode.REJECTED_BY_MEMBER.of(String.valueOf(failed.getMessage())).at(""))
-                : failed.violations().stream()
-                        .map(it -> it.reason().withMessage("is rejected: " + it.sentence().strip()).at(it.name())).toList();
-        return violations.stream().map(it -> forwarded(it).at("write")).toList();
-    }
-
-    private static CodedReason forwarded(CodedViolation ofMember) {
-        return ofMember.reason().with(ContextArguments.FORWARDED, true).with(ContextArguments.PROPERTY,
-                ofMember.name().isEmpty() ? null : ofMember.name());
+                : node.propose(command, deadline.leftMillis()));
     }
 
     /**
@@ -217,8 +186,7 @@ public final class RetryingNodeClient {
         if (cause instanceof RequestFailedException failed) {
             String reason = String.valueOf(failed.getMessage());
             return switch (failed.kind()) {
-                case NO_LEADER -> failed.violations().isEmpty() ? new NoLeader(reason)
-                        : CodedExceptions.create(forwarded(failed.violations().get(0)), NoLeader::new);
+                case NO_LEADER -> new NoLeader(reason);
                 case OUTCOME_UNKNOWN -> new OutcomeUnknown(reason);
                 case STORE_FULL -> new LimitExceeded(LimitExceeded.Kind.STORE_FULL, reason);
                 case TOO_MANY_REQUESTS -> new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, reason);

@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.cluster.follow.ReturnAddress;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * Sends the requests of a follower's application to the members, and completes their stages. Lives on the loop; requests can
@@ -46,7 +47,7 @@ final class FeedRequestSender {
     /**
      * Asks a member.
      *
-     * @return fails with a {@link RequestFailedException}
+     * @return fails with a {@link RejectedWrite} or a {@link RequestFailedException}
      */
     <R extends FeedResponse> CompletionStage<R> ask(FeedRequest request, long timeoutMillis, Class<R> type) {
         AtomicInteger inProgress = request instanceof FeedRequest.Write ? writes : reads;
@@ -69,13 +70,7 @@ final class FeedRequestSender {
 
     private static <R extends FeedResponse> R resultOf(FeedResponse response, Class<R> type) {
         if (response instanceof FeedResponse.Failed failed) {
-            throw new RequestFailedException(switch (failed.kind()) {
-                case UNAVAILABLE -> RequestFailure.NO_LEADER;
-                case OUTCOME_UNKNOWN -> RequestFailure.OUTCOME_UNKNOWN;
-                case STORE_FULL -> RequestFailure.STORE_FULL;
-                case TOO_MANY_REQUESTS -> RequestFailure.TOO_MANY_REQUESTS;
-                case REFUSED -> RequestFailure.CONFLICT;
-            }, failed.reason(), failed.violations());
+            throw FeedFailures.toException(failed);
         }
         if (!type.isInstance(response)) {
             throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, "a member has answered another question");

@@ -63,6 +63,7 @@ import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.StorageId;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * The node of an application that follows a cluster: it has the state, and no part in the algorithm. Writes and linearizable
@@ -390,9 +391,11 @@ public final class FollowerNode implements Node {
     public CompletionStage<Outcome> propose(Command command, long timeoutMillis, Consumer<CombinedCheckResults> checkResults) {
         FeedStatus now = feedStatus;
         if (!(command instanceof StampedCommand write)) {
-            return failed(RequestFailure.CONFLICT, "this node is a follower: send the request to a member");
+            return CompletableFuture
+                    .failedFuture(RejectedWrite.byMember("this node is a follower: send the request to a member"));
         } else if (now == null) {
-            return failed(RequestFailure.NO_LEADER, "this follower has not reached a member yet");
+            return CompletableFuture.failedFuture(
+                    new RequestFailedException(RequestFailure.NO_LEADER, "this follower has not reached a member yet"));
         }
         Command named = write.named(unaffiliated.nodeId().value() + FeedRequest.Write.NAME_END + write.by());
         FeedRequest request = new FeedRequest.Write(now.cluster(), Bytes.wrap(CommandCodec.encode(named)));
@@ -411,7 +414,7 @@ public final class FollowerNode implements Node {
 
     /**
      * As {@link #readLinearizable}, for a dry run of {@code write}. Members accept only some writes of a follower, so this also
-     * fails as {@link #propose} would: of kind {@code CONFLICT}.
+     * fails with the {@link RejectedWrite} that {@link #propose} would get.
      *
      * @param checkResults gets those of the applications that the member has asked
      */
@@ -463,10 +466,6 @@ public final class FollowerNode implements Node {
     @Override
     public boolean isFollower() {
         return true;
-    }
-
-    private static <T> CompletionStage<T> failed(RequestFailure kind, String reason) {
-        return CompletableFuture.failedFuture(new RequestFailedException(kind, reason));
     }
 
     @Override

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** Decides on a member whether a write of a follower is allowed. */
 public interface FollowerWritePolicy {
@@ -29,7 +29,7 @@ public interface FollowerWritePolicy {
      *
      * @param follower its name; null if it has none
      * @param command as the follower has sent it
-     * @return fails with a {@link RequestFailedException}: of kind {@code CONFLICT} if the follower may not write this
+     * @return fails with a {@link RejectedWrite} if the follower may not write this
      */
     CompletionStage<Accepted> accepted(@Nullable String follower, byte[] command, Purpose purpose, long timeoutMillis);
 }

@@ -24,15 +24,12 @@ import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
-import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
-import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
 
 /**
  * Serves the followers of a member: shows them its state, and passes their requests to the cluster. It has a loop of its own,
@@ -145,23 +142,9 @@ public final class MemberFeed {
 
     private void asked(FeedLink link, FollowInput.Ask ask) {
         var unused = CompletableFuture.completedFuture(ask.request()).thenCompose(it -> response(link, it, ask.timeoutMillis()))
-                .exceptionally(MemberFeed::failed).thenAcceptAsync(response -> {
+                .exceptionally(FeedFailures::toResponse).thenAcceptAsync(response -> {
                     server.answer(ask.returnAddress(), response);
                 }, loop::execute);
-    }
-
-    private static FeedResponse failed(Throwable failure) {
-        PeerResponse.Failed failed = PeerResponse.Failed.of(failure);
-        List<CodedViolation> violations = RequestFailedException.unwrapped(failure) instanceof RequestFailedException rejected
-                ? rejected.violations()
-                : List.of();
-        return new FeedResponse.Failed(switch (failed.kind()) {
-            case NO_LEADER -> FeedResponse.FailureCause.UNAVAILABLE;
-            case OUTCOME_UNKNOWN -> FeedResponse.FailureCause.OUTCOME_UNKNOWN;
-            case STORE_FULL -> FeedResponse.FailureCause.STORE_FULL;
-            case TOO_MANY_REQUESTS -> FeedResponse.FailureCause.TOO_MANY_REQUESTS;
-            case MEMBERSHIP_MISMATCH, CHANGE_IN_PROGRESS, CONFLICT -> FeedResponse.FailureCause.REFUSED;
-        }, failed.reason(), violations);
     }
 
     private CompletionStage<FeedResponse> response(FeedLink link, FeedRequest request, long timeoutMillis) {

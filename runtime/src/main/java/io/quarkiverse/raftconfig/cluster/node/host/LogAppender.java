@@ -32,6 +32,7 @@ import io.quarkiverse.raftconfig.raft.Entry;
 import io.quarkiverse.raftconfig.raft.Input;
 import io.quarkiverse.raftconfig.raft.Payload;
 import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * Appends commands to the log of this node, if it leads, and reports the outcome of each. All commands that are proposed in one
@@ -98,7 +99,8 @@ public final class LogAppender {
      *
      * @param deadlineMillis on the clock of {@link NodeEventLoop#nowMillis}
      * @return fails with {@link RequestFailedException}: of kind {@code OUTCOME_UNKNOWN} at the deadline, or if a snapshot took
-     *         the place of the entry; of any other if the command is certainly not committed
+     *         the place of the entry; of any other kind, or with a {@link RejectedWrite}, if the command is certainly not
+     *         committed
      */
     public CompletableFuture<AppliedCommand> propose(Command command, long deadlineMillis) {
         if (termOfClaims != host.core().term()) {
@@ -119,7 +121,7 @@ public final class LogAppender {
         }
         String refusal = repeats || !reads(Features.NO_SECRET_DOWNGRADE) ? null : downgradeGuard.refusal(stamped, now);
         if (refusal != null) {
-            return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.CONFLICT, refusal));
+            return CompletableFuture.failedFuture(RejectedWrite.byMember(refusal));
         }
         downgradeGuard.note(stamped, host.core().lastLog().index() + proposed.size() + 1);
         StoreCapacity.Claim claim = capacity.claim(stamped, now);

@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * Sends the requests of this node's callers to the leader, which may be this node: writes ({@link WriteToLeader}), reads and
@@ -174,6 +175,12 @@ final class LeaderCalls extends NodeComponent {
                 answer.complete(result);
             } else if (cause instanceof PeerTransport.NotConnectedException) {
                 tryLater("the leader is not connected");
+            } else if (cause instanceof RejectedWrite && inDoubt && question.isRepeatable()) {
+                // An earlier attempt may still succeed.
+                tryLater(String.valueOf(cause.getMessage()));
+            } else if (cause instanceof RejectedWrite) {
+                close();
+                answer.completeExceptionally(cause);
             } else if (cause instanceof RequestFailedException rejected) {
                 rejected(rejected.kind(), String.valueOf(rejected.getMessage()));
             } else {

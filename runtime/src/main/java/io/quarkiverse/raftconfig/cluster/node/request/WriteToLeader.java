@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
  * Forwards a write to the leader, or appends it if this node leads. A write in a session ({@link SessionCommand}) is applied
@@ -41,12 +42,16 @@ record WriteToLeader(SharedNodeServices services, Command command,
         Bytes bytes = Bytes.wrap(CommandCodec.encode(sent));
         TraceContext trace = leaderLevel >= Features.TRACED_WRITES ? span.context() : null;
         return services.transport().request(leader, new PeerRequest.Propose(timeoutMillis, bytes, trace), timeoutMillis)
-                .thenApply(response -> applied(LeaderCalls.resultOf(response, PeerResponse.ProposalApplied.class)));
+                .thenApply(WriteToLeader::applied);
     }
 
-    private static LogAppender.AppliedCommand applied(PeerResponse.ProposalApplied response) {
+    private static LogAppender.AppliedCommand applied(PeerResponse response) {
+        if (response instanceof PeerResponse.Failed failed && failed.kind() == RequestFailure.CONFLICT) {
+            throw RejectedWrite.byMember(failed.reason());
+        }
+        PeerResponse.ProposalApplied applied = LeaderCalls.resultOf(response, PeerResponse.ProposalApplied.class);
         try {
-            return new LogAppender.AppliedCommand(response.index(), OutcomeCodec.decode(response.outcome().toArray()));
+            return new LogAppender.AppliedCommand(applied.index(), OutcomeCodec.decode(applied.outcome().toArray()));
         } catch (MalformedStateException e) {
             throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, "the leader's answer can't be read");
         }
