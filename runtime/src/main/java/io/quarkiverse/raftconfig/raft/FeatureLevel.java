@@ -11,7 +11,7 @@ public final class FeatureLevel {
     public static final int FIRST = 1;
 
     /** The newest level that this version reads and writes. */
-    public static final int NEWEST = 8;
+    public static final int NEWEST = 9;
 
     private FeatureLevel() {
     }

@@ -91,6 +91,7 @@ record FollowerStart(ValidatedSettings settings, NodeId self, NodeThreads thread
                 return null;
             }
             DeltaDecoder decoder = new DeltaDecoder();
+            decoder.add(kept.causes().toArray());
             decoder.add(kept.state().toArray());
             long ageMillis = Math.max(0, loop.wallClockMillis() - kept.confirmedAtMillis());
             return new FeedStatus(kept.cluster(), decoder.apply(null), loop.nowMillis() - ageMillis, List.of(),

@@ -63,7 +63,8 @@ final class FollowerStateSaver implements FollowerNode.Keeper {
             DeltaEncoder encoder = new DeltaEncoder(!scope.isEmpty());
             encoder.begin(status.state());
             directory.write(new FollowerDirectory.Kept(scope, status.cluster(), status.formerClusters(),
-                    Bytes.wrap(encoder.next(Integer.MAX_VALUE)), confirmedAtMillis));
+                    Bytes.wrap(encoder.next(Integer.MAX_VALUE)), confirmedAtMillis,
+                    Bytes.wrap(DeltaEncoder.causesOf(status.state()))));
         } catch (IOException | RuntimeException e) {
             RaftConfigLog.LOG.followerStateNotKept(nodeId, String.valueOf(e.getMessage()));
         }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
@@ -84,6 +85,12 @@ public final class ApprovalWrite extends WriteKind {
     @Override
     StampedCommand encode(Write write, WriteContext context, CommandEncoder encoder) {
         return encoder.transactionIfUnchanged(write, context);
+    }
+
+    @Override
+    Cause cause(Write write, WriteContext context) {
+        Proposal proposal = Objects.requireNonNull(context.visible().proposal(proposalRevision));
+        return context.visible().operationOf(proposal).approved(proposal.by());
     }
 
     @Override

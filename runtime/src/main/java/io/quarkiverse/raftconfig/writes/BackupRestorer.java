@@ -69,7 +69,9 @@ record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
 
     /** So that every member can read {@code state} in a snapshot. */
     private static int levelNeededFor(PublishedState state) {
-        if (state.history().isUneven()) {
+        if (state.hasStoredCauses()) {
+            return Features.CAUSES;
+        } else if (state.history().isUneven()) {
             return Features.SHARES;
         } else if (StoredWebhook.KIND.wasIn(state)) {
             return Features.WEBHOOKS;

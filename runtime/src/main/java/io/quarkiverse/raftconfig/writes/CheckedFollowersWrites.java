@@ -58,7 +58,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
             if (inner == null || !inner.expectedPrefix().isEmpty()) {
                 throw RejectedWrite.byMember("followers can only send single writes that can be repeated");
             }
-            StampedCommand named = named(follower, inner);
+            StampedCommand named = named(follower, inner).causedBy(FollowerCauses.accepted(inner, state.get().visible()));
             Command accepted = command instanceof SessionCommand sessionCommand
                     ? new SessionCommand(sessionCommand.session(), sessionCommand.serial(), sessionCommand.begunAfter(), named)
                     : named;

@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
@@ -29,8 +30,11 @@ record CommandSender(RetryingNodeClient nodeClient, CommandEncoder encoder, Secr
                 ? secrets.encrypted(encoder.withBegunDurations(transaction, context.secrets(write)::isSecret), write, context,
                         pending.deadline).thenCompose(it -> secrets.revealing(it, write, context, pending.deadline))
                 : CompletableFuture.completedFuture(command);
+        Cause operation = write.kind().cause(write, context);
+        Cause cause = write.is(Write.Option.PROPOSED) ? operation.proposed() : operation;
         CompletableFuture<Outcome> applied = encrypted
-                .thenCompose(encoded -> nodeClient.proposingOnce(encoded, pending.deadline, pending::setCheckResults));
+                .thenCompose(encoded -> nodeClient.proposingOnce(encoded.causedBy(cause),
+                        pending.deadline, pending::setCheckResults));
         // The outcome arrives on the event loop.
         return applied.thenCompose(outcome -> write.kind().hasCheapResult(write) && outcome instanceof Outcome.Applied
                 ? complete(pending, command, outcome, context)

@@ -23,8 +23,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * {@link WriteRule#DRIFT}: finds what others have changed among the properties that an import would change. A property shows by
- * its mark who has written it. Only the history shows a removal; after that, the count in the last mark shows that there was
- * one.
+ * its mark who has written it. Only the history shows a removal. When the history has dropped it, the count of the last
+ * import still shows that a property is missing.
  */
 public final class DriftSearch {
     private final ImportSourceMarks marks;
@@ -48,7 +48,7 @@ public final class DriftSearch {
         state.plans().forEach(it -> plans.put(it.name(), it));
         marks.history().forEach(made -> made.changes().forEach(it -> lastChanges.putIfAbsent(it.name(), made)));
         marks.history().takeWhile(made -> made.revision() > base.revision())
-                .filter(made -> marks.source.isMarkOfOther(made.comment()))
+                .filter(made -> marks.source.isMarkOfOther(state.operationOf(made)))
                 .flatMap(made -> made.changes().stream()).forEach(change -> {
                     Property after = change.after();
                     if (after != null && hasValue(base.properties().get(change.name()), after.value())) {
@@ -93,7 +93,7 @@ public final class DriftSearch {
             if (!RecordKind.isProperty(name) || hasValue(present, change.value())) {
                 continue;
             }
-            if (plan != null && !marks.source.hasMarked(plan.comment())) {
+            if (plan != null && !marks.source.hasMarked(marks.state.operationOf(plan))) {
                 found.add(new ImportDrift(name, ImportDrift.Kind.PLANNED,
                         new ImportDrift.Author(plan.revision(), plan.by(), plan.at(), plan.comment())));
             } else if (present == null) {
@@ -111,7 +111,10 @@ public final class DriftSearch {
         return found;
     }
 
-    /** Also if somebody has changed it, and then gone back. Not if it has moved to the file of another source. */
+    /**
+     * Whether the source has written this value. That is also true if somebody has changed the property and then restored the
+     * value, but not if another source has imported it since.
+     */
     private boolean isOfSource(Property present) {
         Property imported = base.properties().get(present.name());
         return marks.isMarked(present)
@@ -133,7 +136,8 @@ public final class DriftSearch {
         for (String name : absent) {
             Revision removal = lastChanges.get(name);
             boolean isSinceBase = base.get(name).isPresent();
-            if (removal != null && !marks.source.hasMarked(removal.comment()) && (isSinceBase || hasEarlierRemovals)) {
+            if (removal != null && !marks.source.hasMarked(marks.state.operationOf(removal))
+                    && (isSinceBase || hasEarlierRemovals)) {
                 found.add(new ImportDrift(name, ImportDrift.Kind.REMOVED,
                         new ImportDrift.Author(removal.revision(), removal.by(), removal.at(), removal.comment())));
                 unexplained -= isSinceBase ? 0 : 1;

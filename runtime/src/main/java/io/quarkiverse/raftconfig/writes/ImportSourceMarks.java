@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
@@ -29,8 +30,12 @@ public final class ImportSourceMarks {
     /** The newest import that the history or a property shows; null if there is none. */
     final @Nullable LastImport last;
 
-    /** @param count as in {@link ImportSource#comment} */
-    record LastImport(long revision, int count) {
+    /** @param count as in {@link ImportSource#cause} */
+    record LastImport(long revision, long count) {
+
+        LastImport(long revision, Cause operation) {
+            this(revision, operation.number(Cause.Detail.COUNT));
+        }
     }
 
     /**
@@ -38,7 +43,7 @@ public final class ImportSourceMarks {
      *
      * @param confirmed are written again with the same value, to get the mark
      */
-    public record Marked(String comment, List<Change> confirmed) {
+    public record Marked(Cause cause, String comment, List<Change> confirmed) {
     }
 
     public ImportSourceMarks(ImportSource source, ClientVisibleState state, NameRules names) {
@@ -46,15 +51,15 @@ public final class ImportSourceMarks {
         this.state = state.narrowedTo(source.prefix());
         this.names = names;
         this.now = state.permanentAt(state.revision());
-        Stream<LastImport> inHistory = history().filter(it -> source.hasMarked(it.comment()))
+        Stream<LastImport> inHistory = history().filter(it -> source.hasMarked(state.operationOf(it)))
                 .filter(it -> it.changes().stream().anyMatch(change -> source.covers(change.name()))).limit(1)
-                .map(it -> new LastImport(it.revision(), source.countIn(it.comment())));
+                .map(it -> new LastImport(it.revision(), state.operationOf(it)));
         this.last = Stream
-                .concat(inHistory, markedIn(now).map(it -> new LastImport(it.revision(), source.countIn(it.comment()))))
+                .concat(inHistory, markedIn(now).map(it -> new LastImport(it.revision(), state.operationOf(it))))
                 .max(Comparator.comparingLong(LastImport::revision)).orElse(null);
     }
 
-    /** The newest first. An earlier state still has the later revisions. */
+    /** The newest first. Leaves out later revisions, which the history of an earlier state also has. */
     Stream<Revision> history() {
         return state.newestFirst().filter(it -> it.revision() <= state.revision());
     }
@@ -64,7 +69,7 @@ public final class ImportSourceMarks {
     }
 
     boolean isMarked(@Nullable Property property) {
-        return property != null && source.covers(property.name()) && source.hasMarked(property.comment());
+        return property != null && source.covers(property.name()) && source.hasMarked(state.operationOf(property));
     }
 
     /**
@@ -92,7 +97,7 @@ public final class ImportSourceMarks {
                     .min(Comparator.comparingLong(it -> Objects.requireNonNull(stored(it)).revision()))
                     .ifPresent(confirmed::add);
         }
-        return new Marked(source.comment((int) count, why), confirmed);
+        return new Marked(source.cause((int) count), source.comment((int) count, why), confirmed);
     }
 
     private @Nullable Property stored(Change change) {

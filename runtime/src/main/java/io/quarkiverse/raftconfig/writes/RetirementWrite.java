@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.writes;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
@@ -34,6 +35,11 @@ public final class RetirementWrite extends WriteKind {
     @Override
     Stream<Change> checkedInternal(Write write) {
         return write.internal().stream().filter(it -> Plans.KIND.has(it.name()));
+    }
+
+    @Override
+    Cause cause(Write write, WriteContext context) {
+        return Cause.of(Cause.Kind.RETIREMENT).with(Cause.Detail.APPLICATION, application);
     }
 
     @Override

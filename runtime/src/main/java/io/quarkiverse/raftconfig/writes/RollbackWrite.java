@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
@@ -139,6 +140,11 @@ public final class RollbackWrite extends WriteKind {
     }
 
     @Override
+    Cause cause(Write write, WriteContext context) {
+        return Cause.of(Cause.Kind.ROLLBACK).with(Cause.Detail.REVISION, toRevision);
+    }
+
+    @Override
     void committed(Write write, SecretEncryption encryption, PublishedState after) {
         if (!write.is(Write.Option.PROPOSED)) {
             encryption.broughtBack("a rollback", after);
@@ -159,7 +165,7 @@ public final class RollbackWrite extends WriteKind {
                         : new PropertyChange(it.name(), it.before(), SecretWrites.withheld(it.after())))
                 .toList();
         Revision preview = new Revision(done.revision(), "", before.now().wall(), null, changes);
-        return CompletedWrite.of(done, ClientVisibleState.visible(changes), PlanEvent.in(preview, before.now().logMillis()));
+        return CompletedWrite.of(done, ClientVisibleState.visible(changes), PlanEvent.in(preview, cause(write, before)));
     }
 
     private static CompletedWrite resultOf(Outcome.RolledBack outcome, ClientVisibleState after) {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
@@ -21,7 +22,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 
 /**
  * Restores what the last revision of some properties has changed. The APIs have no operation for it: the console and other
- * clients send a transaction, which {@link #recognize} tells from other changes.
+ * clients send a transaction. {@link #recognize} checks against the history that it restores exactly the earlier values, and
+ * its revision then gets the cause "undo".
  */
 final class UndoWrite extends ListedChangesWrite {
     static final WriteKind KIND = new UndoWrite();
@@ -103,6 +105,12 @@ final class UndoWrite extends ListedChangesWrite {
         long revision = present != null ? present.revision()
                 : state.historyOf(name).stream().findFirst().map(Revision::revision).orElse(0L);
         return revision < state.oldestRevision() ? null : state.findRevision(revision);
+    }
+
+    @Override
+    Cause cause(Write write, WriteContext context) {
+        Revision undone = lastRevisionOf(write.transaction().changes().get(0).name(), context.decrypted());
+        return undone == null ? Cause.CHANGE : Cause.of(Cause.Kind.UNDO).with(Cause.Detail.REVISION, undone.revision());
     }
 
     @Override

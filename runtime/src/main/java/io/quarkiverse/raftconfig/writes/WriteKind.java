@@ -10,6 +10,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -126,6 +127,11 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
     /** The command that makes the changes, or plans them. */
     StampedCommand encode(Write write, WriteContext context, CommandEncoder encoder) {
         return encoder.transaction(write, context);
+    }
+
+    /** The cause of its revision, or of what it proposes. By default the one that its transaction names. */
+    Cause cause(Write write, WriteContext context) {
+        return write.transaction().cause();
     }
 
     /** The command that stores the write as a proposal. It does not depend on the state. */

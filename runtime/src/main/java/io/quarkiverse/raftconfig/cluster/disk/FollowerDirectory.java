@@ -45,8 +45,10 @@ public final class FollowerDirectory implements AutoCloseable {
      * @param formerClusters which it has left
      * @param state a whole step of {@code DeltaEncoder}
      * @param confirmedAtMillis when a member last confirmed that state, since 1970
+     * @param causes what goes in front of that step; may be empty. It is stored after it, where earlier versions ignore it
      */
-    public record Kept(String scope, ClusterId cluster, List<ClusterId> formerClusters, Bytes state, long confirmedAtMillis) {
+    public record Kept(String scope, ClusterId cluster, List<ClusterId> formerClusters, Bytes state, long confirmedAtMillis,
+            Bytes causes) {
         public Kept {
             formerClusters = List.copyOf(formerClusters);
         }
@@ -58,6 +60,9 @@ public final class FollowerDirectory implements AutoCloseable {
                 : new ByteWriter().u8(VERSION_WITH_SCOPE).string(kept.scope);
         out.field(kept.cluster, FieldCodec::writeClusterId)
                 .all(kept.formerClusters, FieldCodec::writeClusterId).i64(kept.confirmedAtMillis).bytes(kept.state);
+        if (kept.causes.length() > 0) {
+            out.bytes(kept.causes);
+        }
         out.i32(Checksum.of(out.array(), 0, out.size()));
         try (Disk.DiskFile file = disk.create(NEW_FILE)) {
             file.write(0, ByteBuffer.wrap(out.array(), 0, out.size()));
@@ -105,7 +110,8 @@ public final class FollowerDirectory implements AutoCloseable {
             ClusterId cluster = FieldCodec.readClusterId(in);
             List<ClusterId> formerClusters = in.all(2 * Long.BYTES, FieldCodec::readClusterId);
             long confirmedAtMillis = in.i64();
-            return new Kept(scope, cluster, formerClusters, in.bytes(), confirmedAtMillis);
+            return new Kept(scope, cluster, formerClusters, in.bytes(), confirmedAtMillis,
+                    in.remaining() > CHECKSUM_BYTES ? in.bytes() : Bytes.EMPTY);
         } catch (MalformedException e) {
             throw new IOException("its content is malformed", e);
         }

@@ -45,8 +45,13 @@ public sealed interface FeedFrame {
      *
      * @param cluster of the {@link Alive}
      * @param known the state that the follower has of this cluster; null for none
+     * @param readsCauses whether steps may begin with the causes of revisions; false for earlier versions
      */
-    record Resume(ClusterId cluster, @Nullable ResumePoint known) implements FeedFrame {
+    record Resume(ClusterId cluster, @Nullable ResumePoint known, boolean readsCauses) implements FeedFrame {
+
+        public Resume(ClusterId cluster, @Nullable ResumePoint known) {
+            this(cluster, known, true);
+        }
     }
 
     /**

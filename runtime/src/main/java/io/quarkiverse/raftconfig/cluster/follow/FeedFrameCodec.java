@@ -19,7 +19,9 @@ import io.quarkiverse.raftconfig.cluster.follow.FeedFrame.Step;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Use;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Vote;
+import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
@@ -58,16 +60,10 @@ public final class FeedFrameCodec {
             FeedResponse.FailureCause.REFUSED);
 
     private static final Variants<FeedRequest, Integer> REQUESTS = new Variants<FeedRequest, Integer>()
-            .add(1, FeedRequest.Write.class, (out, it) -> {
-                out.field(it.cluster(), FieldCodec::writeClusterId).bytes(it.command());
-                if (it.isCopy()) {
-                    out.flag(true);
-                }
-            }, (in, version) -> new FeedRequest.Write(FieldCodec.readClusterId(in), in.bytes(),
-                    version >= EXTENDED && in.flag()))
+            .add(1, FeedRequest.Write.class, FeedFrameCodec::write, FeedFrameCodec::writeRequest)
             .add(2, FeedRequest.Read.class, (out, it) -> {
                 if (it.command() != null) {
-                    out.bytes(it.command());
+                    out.bytes(withoutCause(it.command().toArray()));
                 }
             }, (in, version) -> new FeedRequest.Read(version < EXTENDED ? null : in.bytes()))
             .add(3, FeedRequest.Await.class, (out, it) -> out.i64(it.revision()), in -> new FeedRequest.Await(in.natural()))
@@ -105,11 +101,15 @@ public final class FeedFrameCodec {
                 }
             }, (in, version) -> new FeedFrame.Follow(in.i64(), in.optional(ByteReader::string),
                     version >= EXTENDED && in.flag()))
-            .add(2, FeedFrame.Resume.class,
-                    (out, it) -> out.field(it.cluster(), FieldCodec::writeClusterId).optional(it.known(),
-                            (to, known) -> to.i64(known.revision()).i64(known.hash()).i64(known.newestKey())),
-                    in -> new FeedFrame.Resume(FieldCodec.readClusterId(in),
-                            in.optional(from -> new ResumePoint(from.natural(), from.i64(), from.natural()))))
+            .add(2, FeedFrame.Resume.class, (out, it) -> {
+                out.field(it.cluster(), FieldCodec::writeClusterId).optional(it.known(),
+                        (to, known) -> to.i64(known.revision()).i64(known.hash()).i64(known.newestKey()));
+                if (it.readsCauses()) {
+                    out.flag(true);
+                }
+            }, (in, version) -> new FeedFrame.Resume(FieldCodec.readClusterId(in),
+                    in.optional(from -> new ResumePoint(from.natural(), from.i64(), from.natural())),
+                    version >= EXTENDED && in.flag()))
             .add(3, FeedFrame.Report.class, (out, it) -> out.i64(it.followers()).i64(it.lowestRevision()),
                     in -> new FeedFrame.Report(in.natural(), in.natural()))
             .add(4, FeedFrame.Ask.class,
@@ -189,12 +189,44 @@ public final class FeedFrameCodec {
             return ApplicationCodec.version(census.builds());
         } else if (frame instanceof FeedFrame.Builds announced && !announced.buildConstraints().isEmpty()) {
             return EXTENDED_AGAIN;
-        } else if (frame instanceof FeedFrame.Ask ask && hasSecretValues(ask.request())) {
+        } else if (frame instanceof FeedFrame.Ask ask && (hasSecretValues(ask.request()) || hasCause(ask.request()))) {
             return EXTENDED_AGAIN;
         } else if (frame instanceof FeedFrame.Alive alive && alive.leadership() != null) {
             return EXTENDED_AGAIN;
         }
         return isExtended(frame) ? EXTENDED : 1;
+    }
+
+    /** The cause moves from the beginning of the command to the end of the frame, where earlier versions ignore it. */
+    private static void write(ByteWriter out, FeedRequest.Write write) {
+        byte[] command = write.command().toArray();
+        int causeLength = CommandCodec.causeLength(command);
+        out.field(write.cluster(), FieldCodec::writeClusterId).bytes(withoutCause(command));
+        if (causeLength > 0) {
+            out.flag(write.isCopy()).bytes(Bytes.copyOf(command, 0, causeLength));
+        } else if (write.isCopy()) {
+            out.flag(true);
+        }
+    }
+
+    private static FeedRequest.Write writeRequest(ByteReader in, int version) {
+        ClusterId cluster = FieldCodec.readClusterId(in);
+        Bytes rest = in.bytes();
+        boolean isCopy = version >= EXTENDED && in.flag();
+        Bytes cause = version >= EXTENDED_AGAIN ? in.bytes() : Bytes.EMPTY;
+        byte[] command = new byte[cause.length() + rest.length()];
+        cause.copyTo(command, 0);
+        rest.copyTo(command, cause.length());
+        return new FeedRequest.Write(cluster, Bytes.wrap(command), isCopy);
+    }
+
+    private static Bytes withoutCause(byte[] command) {
+        int causeLength = CommandCodec.causeLength(command);
+        return causeLength == 0 ? Bytes.wrap(command) : Bytes.copyOf(command, causeLength, command.length - causeLength);
+    }
+
+    private static boolean hasCause(FeedRequest request) {
+        return request instanceof FeedRequest.Write write && CommandCodec.causeLength(write.command().toArray()) > 0;
     }
 
     private static boolean hasSecretValues(FeedRequest request) {
@@ -213,6 +245,8 @@ public final class FeedFrameCodec {
             return check.checkRequest() != null;
         } else if (frame instanceof FeedFrame.Follow follow) {
             return follow.servesHolders();
+        } else if (frame instanceof FeedFrame.Resume resume) {
+            return resume.readsCauses();
         } else if (frame instanceof FeedFrame.Alive alive) {
             return alive.updatesCensus();
         } else if (frame instanceof FeedFrame.Try request) {

@@ -119,7 +119,7 @@ final class FollowerFeed {
     /** Ignored if it is about a cluster that this node has left meanwhile. */
     void resume(FeedFrame.Resume resume) {
         if (resume.cluster().equals(cluster)) {
-            encoder = new DeltaEncoder(filter != null);
+            encoder = new DeltaEncoder(filter != null, resume.readsCauses());
             resumePoint = resume.known();
         }
     }

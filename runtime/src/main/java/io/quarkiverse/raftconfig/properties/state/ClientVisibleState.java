@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -230,13 +231,44 @@ public sealed class ClientVisibleState permits DecryptedState {
     /** What {@code revision} has done to plans; nothing if it does not exist yet. */
     public List<PlanEvent> planEvents(long revision) {
         Revision found = stored.history().find(revision);
-        return found == null ? List.of() : PlanEvent.in(found, stored.history().loggedAtMillis(revision));
+        return found == null ? List.of() : PlanEvent.in(found, causeOf(found));
     }
 
-    /** As {@link PlanEvent#isByLeader}. */
-    public boolean isByLeader(long revision) {
-        Revision found = stored.history().find(revision);
-        return found != null && PlanEvent.isByLeader(found, stored.history().loggedAtMillis(revision));
+    /** @param revision in the history */
+    public Cause causeOf(long revision) {
+        return causeOf(Objects.requireNonNull(stored.history().kept().get(revision)));
+    }
+
+    private Cause causeOf(Revision whole) {
+        Cause cause = stored.causes.find(whole.revision());
+        return cause != null ? cause
+                : CommentCauses.of(whole, stored.history().loggedAtMillis(whole.revision()), proposalMadeBy(whole),
+                        endedBy(whole).stream().findFirst().orElse(null));
+    }
+
+    /** The {@link Cause#operation} of a revision. It takes constant time, unlike {@link #causeOf(long)}. */
+    public Cause operationOf(Revision revision) {
+        return operationOf(revision.revision(), revision.comment());
+    }
+
+    /** The operation that has written a current or an earlier property, even if the history no longer has its revision. */
+    public Cause operationOf(Property property) {
+        return operationOf(property.revision(), property.comment());
+    }
+
+    /** The operation that has stored {@code plan}. */
+    public Cause operationOf(PlannedChange plan) {
+        return operationOf(plan.revision(), plan.comment());
+    }
+
+    /** The operation that {@code proposal} proposes. */
+    public Cause operationOf(Proposal proposal) {
+        return proposal.operation(operationOf(proposal.revision(), proposal.comment()));
+    }
+
+    private Cause operationOf(long revision, @Nullable String comment) {
+        Cause cause = stored.causes.find(revision);
+        return cause != null ? cause.operation() : CommentCauses.operationIn(comment);
     }
 
     /** The plans that the leader has dropped, unless their properties were written or planned since. The newest first. */
@@ -244,8 +276,8 @@ public sealed class ClientVisibleState permits DecryptedState {
         List<PlanEvent> dropped = new ArrayList<>();
         Set<String> since = new HashSet<>();
         for (Revision revision : stored.history().newestFirst()) {
-            if (PlanEvent.reasonIn(revision) != null) {
-                PlanEvent.in(revision, stored.history().loggedAtMillis(revision.revision())).stream()
+            if (operationOf(revision).kind() == Cause.Kind.PLAN_DROP) {
+                PlanEvent.in(revision, causeOf(revision)).stream()
                         .filter(it -> it.type() == PlanEvent.Type.DROPPED && !since.contains(it.plan().name()))
                         .forEach(dropped::add);
             }
@@ -287,7 +319,11 @@ public sealed class ClientVisibleState permits DecryptedState {
     /** The proposal that was made at {@code revision}, even if it has ended; null if that revision has made none. */
     public @Nullable Proposal proposalMadeAt(long revision) {
         Revision made = stored.history().find(revision);
-        return made == null ? null : proposalsIn(made, PropertyChange::after).stream().findFirst().orElse(null);
+        return made == null ? null : proposalMadeBy(made);
+    }
+
+    private @Nullable Proposal proposalMadeBy(Revision revision) {
+        return proposalsIn(revision, PropertyChange::after).stream().findFirst().orElse(null);
     }
 
     /** The proposal that {@code revision} has ended; null for none. */

@@ -1,5 +1,8 @@
 package io.quarkiverse.raftconfig.properties.state;
 
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+
 /** The bytes of a {@link Command}. The first is a version of {@link TransactionCodec}, or the type of another command. */
 public final class CommandCodec {
     private static final int RESTORE_PART = 64;
@@ -11,11 +14,20 @@ public final class CommandCodec {
     private static final int SESSION_VERSION = 1;
     private static final int BELOW_PREFIX = 67;
     private static final int BELOW_PREFIX_VERSION = 1;
+    private static final int CAUSED = 68;
+    private static final int CAUSED_VERSION = 1;
 
     private CommandCodec() {
     }
 
     public static byte[] encode(Command command) {
+        Cause cause = command instanceof StampedCommand write ? write.stamp().cause() : null;
+        return cause == null ? withoutCause(command)
+                : StateWriter.toBytes(out -> out.u8(CAUSED).u8(CAUSED_VERSION).field(cause, (to, it) -> it.writeTo(to))
+                        .plain(withoutCause(command)));
+    }
+
+    private static byte[] withoutCause(Command command) {
         if (command instanceof Transaction transaction) {
             return withPrefix(transaction.expectedPrefix(), TransactionCodec.encode(transaction));
         } else if (command instanceof Rollback rollback) {
@@ -25,7 +37,8 @@ public final class CommandCodec {
                     .number(part.parts).number(part.properties).number(part.stateBytes).bytes(part.bytes));
         } else if (command instanceof SessionCommand sessionCommand) {
             return StateWriter.toBytes(out -> out.u8(IN_SESSION).u8(SESSION_VERSION).number(sessionCommand.session())
-                    .number(sessionCommand.serial()).number(sessionCommand.begunAfter()).bytes(encode(sessionCommand.write())));
+                    .number(sessionCommand.serial()).number(sessionCommand.begunAfter())
+                    .bytes(withoutCause(sessionCommand.write())));
         }
         throw new AssertionError("unhandled command: " + command);
     }
@@ -60,6 +73,46 @@ public final class CommandCodec {
 
     /** As the other method, but also rejects more than {@code countMax} compares, or changes of one branch. */
     public static Command decode(byte[] bytes, int countMax) {
+        if (!hasCause(bytes)) {
+            return decodeWithoutCause(bytes, countMax);
+        }
+        ByteArrayInputStream rest = new ByteArrayInputStream(bytes);
+        Cause cause = readCause(rest);
+        if (decodeWithoutCause(rest.readAllBytes(), countMax) instanceof StampedCommand write) {
+            return write.stamped(write.stamp().causedBy(cause));
+        }
+        throw new MalformedStateException("a part of a restore has no cause");
+    }
+
+    /**
+     * How many bytes at the beginning of {@code command} are its cause. Earlier versions can read the rest. Returns 0 if it has
+     * no cause, or a malformed one.
+     */
+    public static int causeLength(byte[] command) {
+        if (!hasCause(command)) {
+            return 0;
+        }
+        try {
+            ByteArrayInputStream rest = new ByteArrayInputStream(command);
+            readCause(rest);
+            return command.length - rest.available();
+        } catch (MalformedStateException e) {
+            return 0;
+        }
+    }
+
+    private static boolean hasCause(byte[] command) {
+        return command.length > 0 && command[0] == CAUSED;
+    }
+
+    private static Cause readCause(InputStream command) {
+        StateReader in = new StateReader(command);
+        in.u8();
+        in.version("write with a cause", CAUSED_VERSION, CAUSED_VERSION);
+        return Cause.readFrom(in);
+    }
+
+    private static Command decodeWithoutCause(byte[] bytes, int countMax) {
         int type = bytes.length == 0 ? 0 : bytes[0];
         return switch (type) {
             case RESTORE_PART -> StateReader.read("a part of a restore", bytes, CommandCodec::readPart);
@@ -76,7 +129,7 @@ public final class CommandCodec {
         in.version("part of a restore", RESTORE_VERSION, RESTORE_VERSION);
         RestorePart part = new RestorePart(in.string(), in.count(), in.count(), in.count(), in.number(), in.bytes());
         if (part.number == 0) {
-            // A replica that could not read the whole must not begin: others could, and would differ from it.
+            // A replica that can't read the image must stop here. Otherwise it would reject a restore that others accept.
             StateImageCodec.checkVersion(part.bytes);
         }
         return part;
@@ -106,7 +159,8 @@ public final class CommandCodec {
         long serial = in.number();
         long begunAfter = in.number();
         byte[] write = in.bytes();
-        if (write.length == 0 || write[0] == IN_SESSION || !(decode(write, countMax) instanceof StampedCommand stamped)) {
+        if (write.length == 0 || write[0] == IN_SESSION
+                || !(decodeWithoutCause(write, countMax) instanceof StampedCommand stamped)) {
             throw new MalformedStateException("what is in a session is neither a transaction nor a rollback");
         }
         return new SessionCommand(session, serial, begunAfter, stamped);

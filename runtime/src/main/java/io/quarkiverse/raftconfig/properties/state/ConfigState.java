@@ -39,6 +39,7 @@ public final class ConfigState {
     private History history = History.EMPTY;
     private FormerClusters formerClusters = FormerClusters.NONE;
     private SecretMarks secretMarks = SecretMarks.NONE;
+    private StoredCauses causes = StoredCauses.NONE;
     private @Nullable RestoreStaging staging;
     private long historyDroppedAt;
 
@@ -113,6 +114,7 @@ public final class ConfigState {
         Outcome outcome = decide(command);
         sessions = sessions.within(command.stamp().keysMax(), timeMillis, command.stamp().keysAgeMillis());
         history = new HistoryTrimmer(command.stamp().history(), timeMillis, command.stamp().hasShares()).trim(history);
+        causes = causes.trimmed(table, history);
         historyDroppedAt = command.stamp().history().revisions() == 0 ? lastApplied : historyDroppedAt;
         return outcome;
     }
@@ -157,6 +159,7 @@ public final class ConfigState {
         table = other.table;
         keys = other.keys;
         history = other.history();
+        causes = other.causes;
         formerClusters = other.formerClusters();
         secretMarks = other.secretMarks().areStored() ? other.secretMarks() : SecretMarks.foundIn(other);
     }
@@ -193,15 +196,15 @@ public final class ConfigState {
 
     /** A cheap digest. At the same index it is equal on all nodes that have applied the same commands by the same rules. */
     public long hash() {
-        // The marks are added, so that a state without them has the same digest as in earlier versions.
+        // Marks and causes are added, so that a state without them has the same digest as in earlier versions.
         return StateHash.of(table.revision(), table.namesRevision(), timeMillis, table.sizeBytes(), table.hash(),
                 history.oldestRevision(), history.sizeBytes(), keys.size(), keys.newestIndex(), sessions.size(),
-                sessions.forgottenUpTo()) + secretMarks.storedCount();
+                sessions.forgottenUpTo()) + secretMarks.storedCount() + causes.first();
     }
 
     /**
-     * Takes over the content of {@code right} and publishes it, though this state may have come further: it was not the
-     * committed one. {@code right} must not be used afterwards.
+     * Repairs this state, which differs from the committed one: takes over the content of {@code right} and publishes it, even
+     * if that is at an earlier index. {@code right} must not be used afterwards.
      */
     public void replaceWith(ConfigState right) {
         repairs++;
@@ -238,7 +241,7 @@ public final class ConfigState {
 
     private PublishedState snapshot() {
         return new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history, formerClusters,
-                secretMarks);
+                secretMarks, causes);
     }
 
     /** A rejected command is remembered, too: its caller may know the result, so a delayed copy must not succeed later. */
@@ -308,7 +311,7 @@ public final class ConfigState {
         for (Change change : changes) {
             results.add(builder.set(Plan.begun(change.name(), clocks()), change.value()));
         }
-        take(builder);
+        take(builder, transaction.stamp());
         if (transaction.stamp().secrecy() == Secrecy.REVEALED) {
             secretMarks = secretMarks.revealing(results.stream().flatMap(it -> Stream.ofNullable(it.property())));
         }
@@ -333,7 +336,7 @@ public final class ConfigState {
             Property then = back.after();
             builder.set(back.name(), then == null ? null : then.value());
         }
-        take(builder);
+        take(builder, rollback.stamp());
         return new Outcome.RolledBack(table.revision(), builder.hasChanged(), false);
     }
 
@@ -342,11 +345,12 @@ public final class ConfigState {
         return new Clocks(Instant.ofEpochMilli(shownMillis), timeMillis);
     }
 
-    private void take(RevisionBuilder builder) {
+    private void take(RevisionBuilder builder, Transaction.Stamp stamp) {
         if (builder.hasChanged()) {
             Plans.cancelEarlier(builder);
             table = builder.table();
             history = history.with(builder.revision(), timeMillis);
+            causes = causes.with(table.revision(), stamp.cause());
             secretMarks = secretMarks.after(builder.revision().changes());
         }
     }

@@ -51,8 +51,18 @@ public final class DeltaDecoder {
 
     private static PublishedState read(InputStream all, @Nullable PublishedState before) {
         StateReader in = new StateReader(all);
-        boolean hasGaps = in.version("step", DeltaEncoder.VERSION,
-                DeltaEncoder.VERSION_WITH_GAPS) == DeltaEncoder.VERSION_WITH_GAPS;
+        int version = in.version("step", DeltaEncoder.VERSION, DeltaEncoder.CAUSES_FIRST);
+        // A source of an earlier version sends no causes. Then those of all revisions are derived from their comments again.
+        StoredCauses causes = StoredCauses.NONE;
+        if (version == DeltaEncoder.CAUSES_FIRST) {
+            causes = in.flag() || before == null ? StoredCauses.readFrom(in) : before.causes.plus(StoredCauses.readFrom(in));
+            version = in.version("step", DeltaEncoder.VERSION, DeltaEncoder.VERSION_WITH_GAPS);
+        }
+        PublishedState after = step(all, in, version == DeltaEncoder.VERSION_WITH_GAPS, before);
+        return after.with(causes.trimmed(after.table, after.history()));
+    }
+
+    private static PublishedState step(InputStream all, StateReader in, boolean hasGaps, @Nullable PublishedState before) {
         int kind = in.u8();
         if (kind == DeltaEncoder.WHOLE) {
             PublishedState whole = hasGaps ? wholeWithGaps(in) : StateImageCodec.read(all).state();
@@ -134,6 +144,7 @@ public final class DeltaDecoder {
     private static PublishedState after(PublishedState before, long lastApplied, long timeMillis, PropertyTable table,
             History history, StateReader in) {
         return new PublishedState(before.repairs(), Math.max(lastApplied, before.lastApplied() + 1), timeMillis, table,
-                before.keys.followedBy(in), SessionTable.EMPTY, history, FormerClusters.NONE, SecretMarks.NONE);
+                before.keys.followedBy(in), SessionTable.EMPTY, history, FormerClusters.NONE, SecretMarks.NONE,
+                StoredCauses.NONE);
     }
 }

@@ -20,10 +20,14 @@ import io.quarkiverse.raftconfig.Revision;
  * <p>
  * The states of a {@link ScopeProjection} have steps of version 2. These skip revisions, and an empty one only brings a later
  * number.
+ * <p>
+ * If the follower reads causes and the state has some, each step begins with the {@link StoredCauses} that it needs.
  */
 public final class DeltaEncoder {
     static final int VERSION = 1;
     static final int VERSION_WITH_GAPS = 2;
+    /** Not the version of a step: causes follow, and then a step with its own version. */
+    static final int CAUSES_FIRST = 3;
     static final int WHOLE = 1;
     static final int REVISION = 2;
     static final int MERGED = 3;
@@ -37,6 +41,9 @@ public final class DeltaEncoder {
     static final long REVISIONS_BEHIND_MAX = 1_000;
 
     private final int version;
+    private final boolean sendsCauses;
+    /** Whether the follower has all causes that {@link #base} needs up to {@link #revision}. */
+    private boolean hasCauses;
     /** The follower has this state, or had it at {@link #revision}. Null if it has none. */
     private @Nullable PublishedState base;
     /** The follower has this revision after the current step; 0 if it has no state. */
@@ -54,7 +61,22 @@ public final class DeltaEncoder {
 
     /** @param hasGaps whether the states are those of a {@link ScopeProjection} */
     public DeltaEncoder(boolean hasGaps) {
+        this(hasGaps, false);
+    }
+
+    /** @param sendsCauses false for a follower of a version that can't read them */
+    public DeltaEncoder(boolean hasGaps, boolean sendsCauses) {
         this.version = hasGaps ? VERSION_WITH_GAPS : VERSION;
+        this.sendsCauses = sendsCauses;
+    }
+
+    /** The bytes to put in front of a whole step without causes, so that it has those of {@code state}. Empty for none. */
+    public static byte[] causesOf(PublishedState state) {
+        return state.hasStoredCauses() ? StateWriter.toBytes(causes(state.neededCauses(), true)) : new byte[0];
+    }
+
+    private static Consumer<StateWriter> causes(StoredCauses causes, boolean areAll) {
+        return out -> causes.writeTo(out.u8(CAUSES_FIRST).flag(areAll));
     }
 
     /**
@@ -117,7 +139,12 @@ public final class DeltaEncoder {
     }
 
     private void begin(PublishedState newest, int kind, Stream<Consumer<StateWriter>> content, long revision) {
+        boolean needsAll = !hasCauses || kind == WHOLE || kind == MERGED || base == null || base.repairs() != newest.repairs();
+        hasCauses = sendsCauses && newest.hasStoredCauses();
         Consumer<StateWriter> head = out -> out.u8(version).u8(kind);
+        if (hasCauses) {
+            head = causes(needsAll ? newest.neededCauses() : newest.causes.only(revision), needsAll).andThen(head);
+        }
         pieces = Stream.concat(Stream.of(head), content).iterator();
         base = newest;
         this.revision = revision;

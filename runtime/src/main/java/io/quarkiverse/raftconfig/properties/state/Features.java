@@ -47,6 +47,9 @@ public final class Features {
     /** From this level on, the state may have webhooks, and rollbacks leave them alone. */
     public static final int WEBHOOKS = SECRET_MARKS;
 
+    /** From this level on, the state stores the cause of each revision. */
+    public static final int CAUSES = 9;
+
     private Features() {
     }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
@@ -27,6 +28,9 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
 
     /** The most plans that one transaction removes because their properties have changed. */
     private static final int CHANGES_MAX = 60;
+    /** Begins the comment of a revision that drops plans. */
+    static final String DROPPED = "planned change dropped: ";
+
     private static final String TOO_LATE = "its end was over before a leader could begin it";
 
     /**
@@ -62,7 +66,8 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
             return dropping(missed);
         }
         List<Change> changes = together.stream().flatMap(it -> made(it, state.find(it.change().name())).stream()).toList();
-        var made = new Transaction(first.change().by(), Plans.comment(first.change()), null, changes);
+        Cause.Kind step = first.change().kind() == PlannedChange.Kind.BEGIN ? Cause.Kind.PLAN_BEGIN : Cause.Kind.PLAN_END;
+        var made = new Transaction(first.change().by(), Plans.comment(first.change()), null, changes).causedBy(Cause.of(step));
         // The property may have been there in between. For former plans, only the revision of the whole store excludes that.
         boolean expectsAbsence = together.stream().anyMatch(it -> it.former() != null && it.former().expectsAbsence());
         return new NextPlanStep(first.change().kind(), expectsAbsence ? made.expecting(state.revision()) : made, null);
@@ -102,7 +107,7 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
         PlannedChange first = durations.get(0).change();
         return new NextPlanStep(null, new Transaction(first.by(), first.comment(), null, durations.stream()
                 .flatMap(it -> Stream.of(Plans.done(it), new Change(it.shortened(now), it.value(), Expectation.none())))
-                .toList()), null);
+                .toList()).causedBy(Cause.of(Cause.Kind.PLAN_SHORTENING)), null);
     }
 
     /** Of those that {@code included} accepts, the first and all from the same revision. */
@@ -121,7 +126,9 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
     public NextPlanStep dropped(String reason) {
         List<Change> removals = transaction.changes().stream().filter(it -> it.value() == null && Plans.KIND.has(it.name()))
                 .toList();
-        return new NextPlanStep(null, new Transaction("", PlanEvent.commentFor(reason), null, removals), reason);
+        String kept = reason.substring(0, Math.min(reason.length(), WriteOptions.COMMENT_LENGTH_MAX - DROPPED.length()));
+        return new NextPlanStep(null, new Transaction("", DROPPED + kept, null, removals)
+                .causedBy(Cause.of(Cause.Kind.PLAN_DROP).with(Cause.Detail.REASON, kept)), reason);
     }
 
     /** Of the properties. */

@@ -89,7 +89,7 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
         }
     }
 
-    /** @param end the revision in which somebody has approved, rejected or withdrawn the proposal; its comment says which */
+    /** @param end the revision in which somebody has approved, rejected or withdrawn the proposal; its cause says which */
     public record Ended(Proposal proposal, Revision end) {
     }
 
@@ -219,6 +219,16 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
     /** The application that its approval retires; null for any other proposal. */
     public @Nullable String retires() {
         return stored.get(0).startsWith(RETIRE, PREFIX.length() + SEAL_LENGTH) ? ParsedName.of(names().get(0)).profile() : null;
+    }
+
+    /** What it proposes: a retirement if its names say so, and otherwise {@code named}. */
+    Cause operation(Cause named) {
+        String retired = retires();
+        if (retired != null) {
+            return Cause.of(Cause.Kind.RETIREMENT).with(Cause.Detail.APPLICATION, retired);
+        }
+        // The comment of an earlier proposal may look like that of the leader.
+        return named.isPlanStep() ? Cause.CHANGE : named;
     }
 
     /** Whether {@code caller} has made it. Some identity providers ignore upper case. */

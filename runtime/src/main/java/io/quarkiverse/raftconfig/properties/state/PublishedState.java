@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 public final class PublishedState {
     static final PublishedState EMPTY = new PublishedState(0, 0, 0, PropertyTable.EMPTY, IdempotencyTable.EMPTY,
             SessionTable.EMPTY,
-            History.EMPTY, FormerClusters.NONE, SecretMarks.NONE);
+            History.EMPTY, FormerClusters.NONE, SecretMarks.NONE, StoredCauses.NONE);
 
     /** The estimated size of a property without its texts. Part of the format. */
     private static final long OVERHEAD_BYTES = 64;
@@ -37,6 +37,7 @@ public final class PublishedState {
     final PropertyTable table;
     final IdempotencyTable keys;
     final SessionTable sessions;
+    final StoredCauses causes;
     private final History history;
     private final FormerClusters formerClusters;
     private final SecretMarks secretMarks;
@@ -44,7 +45,7 @@ public final class PublishedState {
 
     PublishedState(int repairs, long lastApplied, long timeMillis, PropertyTable table, IdempotencyTable keys,
             SessionTable sessions,
-            History history, FormerClusters formerClusters, SecretMarks secretMarks) {
+            History history, FormerClusters formerClusters, SecretMarks secretMarks, StoredCauses causes) {
         this.repairs = repairs;
         this.lastApplied = lastApplied;
         this.timeMillis = timeMillis;
@@ -54,6 +55,7 @@ public final class PublishedState {
         this.history = history;
         this.formerClusters = formerClusters;
         this.secretMarks = secretMarks;
+        this.causes = causes;
     }
 
     /**
@@ -160,7 +162,7 @@ public final class PublishedState {
     public PublishedState narrowedTo(Set<String> owners) {
         return history.isUneven()
                 ? new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history.narrowedTo(owners),
-                        formerClusters, secretMarks)
+                        formerClusters, secretMarks, causes)
                 : this;
     }
 
@@ -172,29 +174,44 @@ public final class PublishedState {
     /** The same state, after entries up to {@code index} that have not changed it. */
     public PublishedState appliedUpTo(long index) {
         return new PublishedState(repairs, index, timeMillis, table, keys, sessions, history, formerClusters,
-                secretMarks);
+                secretMarks, causes);
     }
 
     /** The same state in the place of {@code wrong}, or of one from another cluster. */
     PublishedState replacing(PublishedState wrong) {
         return new PublishedState(wrong.repairs + 1, lastApplied, timeMillis, table, keys, sessions, history, formerClusters,
-                secretMarks);
+                secretMarks, causes);
     }
 
     /**
      * The same state for a follower. It needs no sessions, because it does not decide whether a write is a retry, and it gets
-     * the former clusters with each sign of life. It may be of a version that can't read them here, or a history that is
-     * longer for some owners.
+     * the former clusters with each sign of life. A follower of an earlier version can't read former clusters, causes, or a
+     * history that is longer for some owners. So the image has none of these.
      */
     PublishedState forFollower() {
         return new PublishedState(repairs, lastApplied, timeMillis, table, keys, SessionTable.EMPTY,
                 history.isUneven() ? history.droppingUpTo(history.oldestRevision() - 1) : history, FormerClusters.NONE,
-                SecretMarks.NONE);
+                SecretMarks.NONE, StoredCauses.NONE);
+    }
+
+    PublishedState with(StoredCauses newCauses) {
+        return new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history, formerClusters,
+                secretMarks, newCauses);
+    }
+
+    /** Whether a revision was made at the feature level that stores causes. */
+    public boolean hasStoredCauses() {
+        return causes.first() > 0;
+    }
+
+    /** The stored causes that this state needs. */
+    StoredCauses neededCauses() {
+        return causes.neededBy(table, history);
     }
 
     PublishedState with(FormerClusters newFormerClusters) {
         return new PublishedState(repairs, lastApplied, timeMillis, table, keys, sessions, history, newFormerClusters,
-                secretMarks);
+                secretMarks, causes);
     }
 
     public Optional<Property> get(String name) {
@@ -322,7 +339,7 @@ public final class PublishedState {
     PublishedState reading(TreePMap<String, Property> properties, long namesRevision, History newHistory) {
         var newTable = new PropertyTable(revision(), namesRevision, properties, sizeBytes(), propertiesHash());
         return new PublishedState(repairs, lastApplied, timeMillis, newTable, keys, sessions, newHistory, formerClusters,
-                secretMarks);
+                secretMarks, causes);
     }
 
     /** As clients see it. */
@@ -358,7 +375,7 @@ public final class PublishedState {
     public PublishedState asOf(long revision) {
         PropertyTable then = PropertyTable.of(revision, revision, history.at(revision, table.byName()));
         return new PublishedState(repairs, lastApplied, timeMillis, then, keys, sessions, history, formerClusters,
-                secretMarks);
+                secretMarks, causes);
     }
 
     /**

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
  * </pre>
  *
  * The part in brackets is left out if the transaction has neither compares nor other changes. The prefix of the expected
- * revision is no part of it, because a retry has one if the feature level has risen since the first attempt.
+ * revision and the cause are not part of it, because a retry has them if the feature level has risen since the first attempt.
  * <p>
  * These bytes are frozen. Fingerprints are stored in the state, and every replica computes them itself: if two versions
  * disagreed, a retry would be rejected, and replicas would have different states. So this class uses no codec of

@@ -31,7 +31,7 @@ import io.quarkiverse.raftconfig.Revision;
  */
 public final class ScopeProjection {
 
-    private static final String HIDDEN_REASON = "the history of a member has the reason";
+    static final String HIDDEN_REASON = "the history of a member has the reason";
 
     private final TokenScope scope;
     private final Set<String> owners;
@@ -115,7 +115,7 @@ public final class ScopeProjection {
 
     private static PublishedState stateOf(PublishedState newest, PropertyTable table, IdempotencyTable keys, History history) {
         return new PublishedState(newest.repairs(), newest.lastApplied(), newest.timeMillis(), table,
-                keys, SessionTable.EMPTY, history, FormerClusters.NONE, SecretMarks.NONE);
+                keys, SessionTable.EMPTY, history, FormerClusters.NONE, SecretMarks.NONE, newest.causes.withoutDropReasons());
     }
 
     /** With the later revisions of {@code newest}, and without those that it has dropped. */
@@ -124,21 +124,23 @@ public final class ScopeProjection {
         History history = earlier;
         for (Revision revision : all.after(earlier.newestRevision(), owners)) {
             if (revision.changes().stream().anyMatch(change -> scope.covers(change.name()))) {
-                history = history.upTo(revision.revision() - 1).with(cut(revision), all.loggedAtMillis(revision.revision()));
+                history = history.upTo(revision.revision() - 1).with(cut(revision, newest),
+                        all.loggedAtMillis(revision.revision()));
             }
         }
         return history.upTo(newest.revision()).since(all.oldestRevision());
     }
 
-    private Revision cut(Revision revision) {
+    private Revision cut(Revision revision, PublishedState newest) {
         List<PropertyChange> changes = revision.changes().stream().filter(change -> scope.covers(change.name()))
                 .map(it -> new PropertyChange(it.name(), it.before() == null ? null : forHolders(it.before()),
                         it.after() == null ? null : forHolders(it.after())))
                 .toList();
         // The reason for which the leader drops a plan may name another application.
-        boolean hidesReason = PlanEvent.reasonIn(revision) != null && changes.stream().allMatch(it -> it.after() == null);
+        boolean hidesReason = newest.visible().operationOf(revision).kind() == Cause.Kind.PLAN_DROP
+                && changes.stream().allMatch(it -> it.after() == null);
         return new Revision(revision.revision(), revision.by(), revision.at(),
-                hidesReason ? PlanEvent.commentFor(HIDDEN_REASON) : revision.comment(), changes);
+                hidesReason ? NextPlanStep.DROPPED + HIDDEN_REASON : revision.comment(), changes);
     }
 
     private Property current(Property property) {

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.properties.state;
 
+import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,16 @@ public sealed interface StampedCommand extends Command permits Transaction, Roll
 
     /** The same, with another caller. An idempotency key stays as it is. */
     StampedCommand named(String by);
+
+    /** The cause that the sender has named; a change if it has named none. */
+    default Cause cause() {
+        return Objects.requireNonNullElse(stamp().cause(), Cause.CHANGE);
+    }
+
+    /** The same, on its way to the leader. A change needs no cause, so every version can read such a command. */
+    default StampedCommand causedBy(Cause cause) {
+        return stamped(stamp().causedBy(cause.equals(Cause.CHANGE) ? null : cause));
+    }
 
     /** The same, stamped by the leader. */
     StampedCommand stamped(Transaction.Stamp stamp);

@@ -20,7 +20,8 @@ import io.quarkiverse.raftconfig.Property;
 /**
  * Encodes and decodes a whole state, for snapshots and backups. If a change shows another time than the log's, the version is
  * 5, and keys, sessions and history have both times. Version 6 adds the former clusters, and 7 the {@link SecretMarks}. In
- * version 8, the history goes back further for some applications than for others. Versions before 0.2.0 read 4 only.
+ * version 8, the history goes back further for some applications than for others. Version 9 adds the {@link
+ * StoredCauses}. Versions before 0.2.0 read 4 only.
  * <p>
  * Canonical: equal states give equal bytes.
  */
@@ -30,6 +31,7 @@ final class StateImageCodec {
     private static final int VERSION_WITH_FORMER_CLUSTERS = 6;
     private static final int VERSION_WITH_SECRET_MARKS = 7;
     private static final int VERSION_WITH_UNEVEN_HISTORY = 8;
+    private static final int VERSION_WITH_CAUSES = 9;
 
     record Content(PublishedState state, @Nullable RestoreStaging staging) {
     }
@@ -64,10 +66,13 @@ final class StateImageCodec {
             state.keys.writeTo(out, withShownTimes);
             state.sessions.writeTo(out, withShownTimes);
         };
-        Stream<Consumer<StateWriter>> history = version == VERSION_WITH_UNEVEN_HISTORY
+        Stream<Consumer<StateWriter>> history = version >= VERSION_WITH_UNEVEN_HISTORY
                 ? HistoryCodec.unevenPieces(state.history())
                 : HistoryCodec.pieces(state.history(), withShownTimes);
         Consumer<StateWriter> end = out -> {
+            if (version >= VERSION_WITH_CAUSES) {
+                state.neededCauses().writeTo(out);
+            }
             if (version >= VERSION_WITH_SECRET_MARKS) {
                 state.secretMarks().writeTo(out);
                 out.flag(!state.formerClusters().isEmpty());
@@ -82,7 +87,9 @@ final class StateImageCodec {
     }
 
     private static int versionOf(PublishedState state) {
-        if (state.history().isUneven()) {
+        if (state.hasStoredCauses()) {
+            return VERSION_WITH_CAUSES;
+        } else if (state.history().isUneven()) {
             return VERSION_WITH_UNEVEN_HISTORY;
         } else if (state.secretMarks().storedCount() > 0) {
             return VERSION_WITH_SECRET_MARKS;
@@ -120,15 +127,19 @@ final class StateImageCodec {
         PropertyTable table = PropertyTable.of(revision, namesRevision, TreePMap.fromSortedMap(properties));
         IdempotencyTable keys = IdempotencyTable.readFrom(in, withShownTimes);
         SessionTable sessions = SessionTable.readFrom(in, withShownTimes);
-        History history = version == VERSION_WITH_UNEVEN_HISTORY ? HistoryCodec.readUneven(in, revision, table.byName())
+        History history = version >= VERSION_WITH_UNEVEN_HISTORY ? HistoryCodec.readUneven(in, revision, table.byName())
                 : HistoryCodec.read(in, revision, table.byName(), withShownTimes);
+        StoredCauses causes = version >= VERSION_WITH_CAUSES ? StoredCauses.readFrom(in) : StoredCauses.NONE;
+        if (causes.first() > revision || causes.byRevision().higherKey(revision) != null) {
+            throw new MalformedStateException("the state has the cause of a later revision");
+        }
         SecretMarks marks = version >= VERSION_WITH_SECRET_MARKS ? SecretMarks.readFrom(in) : SecretMarks.NONE;
         boolean hasFormerClusters = version >= VERSION_WITH_SECRET_MARKS ? in.flag() : version == VERSION_WITH_FORMER_CLUSTERS;
         FormerClusters formerClusters = hasFormerClusters ? FormerClusters.readFrom(in) : FormerClusters.NONE;
         RestoreStaging staging = in.flag() ? RestoreStaging.readFrom(in) : null;
         in.end();
         PublishedState state = new PublishedState(0, lastApplied, timeMillis, table, keys, sessions, history, formerClusters,
-                marks);
+                marks, causes);
         if (versionOf(state) != version) {
             throw new MalformedStateException("a state of this version shows another time than the log's");
         }
@@ -136,6 +147,6 @@ final class StateImageCodec {
     }
 
     private static int readVersion(StateReader in) {
-        return in.version("state", VERSION, VERSION_WITH_UNEVEN_HISTORY);
+        return in.version("state", VERSION, VERSION_WITH_CAUSES);
     }
 }

@@ -91,6 +91,11 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
                 otherwise);
     }
 
+    @Override
+    public Transaction causedBy(Cause cause) {
+        return (Transaction) StampedCommand.super.causedBy(cause);
+    }
+
     /** The same, with another comment. */
     public Transaction commented(@Nullable String comment) {
         return new Transaction(stamp, by, comment, idempotencyKey, expectedRevision, expectedPrefix, compares, changes,
@@ -163,9 +168,11 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
      * @param shownMillis the time that the changes show, by the leader's wall clock; 0 if they show the log's time
      * @param namesCallers whether a key may belong to a caller ({@link StampedCommand#keyOf}); requires {@code shownMillis}
      * @param secrecy what the command does to the {@link SecretMarks}
+     * @param cause of the revision. The node that sends the command sets it. The leader removes it if the feature level is too
+     *        low, so in the log null means that no cause is stored
      */
     public record Stamp(long atMillis, int keysMax, long keysAgeMillis, HistoryLimits history, long shownMillis,
-            boolean namesCallers, Secrecy secrecy) {
+            boolean namesCallers, Secrecy secrecy, @Nullable Cause cause) {
 
         /** Before a leader has stamped the command: no time passes, and no key can be remembered. */
         public static final Stamp NONE = new Stamp(0, 0, Long.MAX_VALUE);
@@ -181,7 +188,7 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
 
         /** Changes show the log's time. */
         public Stamp(long atMillis, int keysMax, long keysAgeMillis, HistoryLimits history) {
-            this(atMillis, keysMax, keysAgeMillis, history, 0, false, Secrecy.UNMARKED);
+            this(atMillis, keysMax, keysAgeMillis, history, 0, false, Secrecy.UNMARKED, null);
         }
 
         /** With the default limits of the history. */
@@ -191,21 +198,25 @@ public record Transaction(Stamp stamp, String by, @Nullable String comment, @Nul
 
         /** The same, but changes show {@code millis} as their time. */
         public Stamp showing(long millis) {
-            return new Stamp(atMillis, keysMax, keysAgeMillis, history, millis, false, secrecy);
+            return new Stamp(atMillis, keysMax, keysAgeMillis, history, millis, false, secrecy, cause);
         }
 
         /** The same, of a cluster that names callers. */
         public Stamp namingCallers() {
-            return new Stamp(atMillis, keysMax, keysAgeMillis, history, shownMillis, true, secrecy);
+            return new Stamp(atMillis, keysMax, keysAgeMillis, history, shownMillis, true, secrecy, cause);
         }
 
         /** The same, with other limits of the history. */
         public Stamp keeping(HistoryLimits limits) {
-            return new Stamp(atMillis, keysMax, keysAgeMillis, limits, shownMillis, namesCallers, secrecy);
+            return new Stamp(atMillis, keysMax, keysAgeMillis, limits, shownMillis, namesCallers, secrecy, cause);
         }
 
         public Stamp with(Secrecy newSecrecy) {
-            return new Stamp(atMillis, keysMax, keysAgeMillis, history, shownMillis, namesCallers, newSecrecy);
+            return new Stamp(atMillis, keysMax, keysAgeMillis, history, shownMillis, namesCallers, newSecrecy, cause);
+        }
+
+        public Stamp causedBy(@Nullable Cause newCause) {
+            return new Stamp(atMillis, keysMax, keysAgeMillis, history, shownMillis, namesCallers, secrecy, newCause);
         }
 
         /**

@@ -45,6 +45,7 @@ public final class WatchCursor implements AutoCloseable {
     private boolean foreign;
     /** See {@link ClientVisibleState#repairs}: changes delivered before a repair may have been wrong. */
     private int repairs;
+    private @Nullable ClientVisibleState stateOfEvent;
 
     WatchCursor(ConfigClient client, WatchParameters parameters, Consumer<WatchCursor> closed) {
         this.client = client;
@@ -86,6 +87,7 @@ public final class WatchCursor implements AutoCloseable {
 
     /** The next event; null if there is none now, or if the watch {@link #hasEnded}. */
     public @Nullable WatchEvent next() {
+        stateOfEvent = null;
         if (ended) {
             return null;
         }
@@ -96,6 +98,7 @@ public final class WatchCursor implements AutoCloseable {
             ClientVisibleState opened = opening.get();
             repairs = opened.repairs();
             place = opened.revision();
+            stateOfEvent = parameters.inClearText() ? null : opened;
             return new WatchEvent.Snapshot(opened.table().below(parameters.prefix()));
         }
         ClientVisibleState state = parameters.narrow(parameters.inClearText() ? client.decryptedState() : client.state());
@@ -110,10 +113,22 @@ public final class WatchCursor implements AutoCloseable {
             Revision revision = state.findRevision(place);
             Revision visible = revision == null ? null : below(revision);
             if (visible != null) {
+                stateOfEvent = parameters.inClearText() ? null : state;
                 return new WatchEvent.Change(visible);
             }
         }
         return null;
+    }
+
+    /**
+     * The state from which {@link #next} has just made a snapshot or a change, for its causes. It is returned only once, so
+     * that
+     * an idle watch keeps no state alive. Not for a watch in clear text.
+     */
+    public ClientVisibleState takeStateOfEvent() {
+        ClientVisibleState state = Objects.requireNonNull(stateOfEvent);
+        stateOfEvent = null;
+        return state;
     }
 
     /** The last revision that {@link #next} has delivered or skipped. The reader can continue after it with another watch. */

@@ -68,14 +68,19 @@ public final class GoldenFrames {
                 + "0000000000000007 0000000000000008 0000000000000002 ";
         golden.put(new FeedFrame.Starts(start, List.of(start.with(InstanceStart.Outcome.GOOD))),
                 "00 01 0f 00000065 01 " + startHex + "00 00000001 " + startHex + "05");
-        golden.put(new FeedFrame.Resume(CLUSTER, null), "00 01 02 00000011 " + CLUSTER_HEX + " 00");
-        golden.put(new FeedFrame.Resume(CLUSTER, new ResumePoint(7, -2, 3)),
+        golden.put(new FeedFrame.Resume(CLUSTER, null, false), "00 01 02 00000011 " + CLUSTER_HEX + " 00");
+        golden.put(new FeedFrame.Resume(CLUSTER, null, true), "00 02 02 00000012 " + CLUSTER_HEX + " 00 01");
+        golden.put(new FeedFrame.Resume(CLUSTER, new ResumePoint(7, -2, 3), false),
                 "00 01 02 00000029 " + CLUSTER_HEX + " 01 0000000000000007 fffffffffffffffe 0000000000000003");
         golden.put(new FeedFrame.Report(4, 7), "00 01 03 00000010 0000000000000004 0000000000000007");
         golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Write(CLUSTER, BYTES)),
                 "00 01 04 00000027 0000000000000008 0000000000000009 01 " + CLUSTER_HEX + " 00000002 0a0b");
         golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Write(CLUSTER, BYTES, true)),
                 "00 02 04 00000028 0000000000000008 0000000000000009 01 " + CLUSTER_HEX + " 00000002 0a0b 01");
+        Bytes caused = Bytes.wrap(new byte[] { 68, 1, 1, 0, 0, 10, 11 });
+        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Write(CLUSTER, caused)),
+                "00 03 04 00000031 0000000000000008 0000000000000009 01 " + CLUSTER_HEX
+                        + " 00000002 0a0b 00 00000005 4401010000");
         golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Read(null)),
                 "00 01 04 00000011 0000000000000008 0000000000000009 02");
         golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Read(BYTES)),

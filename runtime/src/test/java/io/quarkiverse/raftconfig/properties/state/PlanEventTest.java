@@ -27,7 +27,7 @@ class PlanEventTest {
 
         assertThat(store.visible().planEvents(revision)).extracting(PlanEvent::type, it -> it.plan().at())
                 .containsExactly(tuple(PlanEvent.Type.PLANNED, second(60)));
-        assertThat(store.visible().isByLeader(revision)).isFalse();
+        assertThat(store.visible().causeOf(revision).isPlanStep()).isFalse();
     }
 
     @Test
@@ -39,7 +39,7 @@ class PlanEventTest {
 
         assertThat(types(begin)).containsExactly(PlanEvent.Type.MADE, PlanEvent.Type.PLANNED);
         assertThat(types(end)).containsExactly(PlanEvent.Type.MADE);
-        assertThat(List.of(begin, end)).allMatch(store.visible()::isByLeader);
+        assertThat(List.of(begin, end)).allMatch(it -> store.visible().causeOf(it).isPlanStep());
         assertThat(store.visible().revisionsAfter(1)).extracting(Revision::comment).containsExactly("why",
                 "planned end of: why");
     }
@@ -77,7 +77,7 @@ class PlanEventTest {
         store.planBegin(50, put("fee", "1"), put("limit", "2"));
         long revision = store.apply(store.dueAt(50).dropped("too low").transaction());
         assertThat(store.published().properties()).isEmpty();
-        assertThat(store.visible().isByLeader(revision)).isTrue();
+        assertThat(store.visible().causeOf(revision).isPlanStep()).isTrue();
 
         // when one of the properties is written
         store.write(put("fee", "3"));
@@ -92,7 +92,7 @@ class PlanEventTest {
         store.planBegin(50, put("fee", "1"));
         Transaction cancellation = requireNonNull(Plans.cancelled(store.published(), "fee"));
 
-        long revision = store.apply(cancellation.commented(PlanEvent.commentFor("too low")));
+        long revision = store.apply(cancellation.commented(NextPlanStep.DROPPED + "too low"));
 
         assertThat(types(revision)).containsExactly(PlanEvent.Type.CANCELLED);
         assertThat(store.visible().droppedPlans()).isEmpty();

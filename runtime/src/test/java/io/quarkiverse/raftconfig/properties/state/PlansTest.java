@@ -208,8 +208,8 @@ class PlansTest {
 
         // then the history shows that as the leader's work
         ClientVisibleState history = state.published().visible();
-        assertThat(history.isByLeader(history.revision())).isTrue();
-        assertThat(history.isByLeader(history.revision() - 1)).isFalse();
+        assertThat(history.causeOf(history.revision()).isPlanStep()).isTrue();
+        assertThat(history.causeOf(history.revision() - 1).isPlanStep()).isFalse();
 
         // and it ends after the rest of the hour, also if the next leader has another clock
         aheadMillis = 0;

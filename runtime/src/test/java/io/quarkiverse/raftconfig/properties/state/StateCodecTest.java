@@ -291,7 +291,7 @@ class StateCodecTest {
         ByteArrayOutputStream image = new ByteArrayOutputStream();
         StateImageCodec.write(image,
                 new PublishedState(0, 1, 0, PropertyTable.of(Long.MAX_VALUE, 0, TreePMap.empty()), empty.keys,
-                        empty.sessions, empty.history(), FormerClusters.NONE, SecretMarks.NONE),
+                        empty.sessions, empty.history(), FormerClusters.NONE, SecretMarks.NONE, StoredCauses.NONE),
                 null);
         assertThatThrownBy(() -> ConfigState.read(new ByteArrayInputStream(image.toByteArray())))
                 .isInstanceOf(MalformedStateException.class)

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 final class TestStore {
     private final ConfigState state = new ConfigState();
     private Transaction.Stamp stamp = Transaction.Stamp.NONE.showing(1_000);
+    private boolean storesCauses;
 
     static Change put(String name, String value) {
         return new Change(name, value, Expectation.none());
@@ -73,6 +75,32 @@ final class TestStore {
         return this;
     }
 
+    /** From the next write on, the store is at the feature level that stores causes. */
+    TestStore withCauses() {
+        storesCauses = true;
+        return this;
+    }
+
+    /** The causes in the history by their revisions, without those of plain changes. */
+    Map<Long, Cause> causes() {
+        return causesOf(published());
+    }
+
+    static Map<Long, Cause> causesOf(PublishedState state) {
+        Map<Long, Cause> causes = new TreeMap<>();
+        state.history().kept().keySet().forEach(it -> causes.put(it, state.visible().causeOf(it)));
+        causes.values().removeIf(Cause.CHANGE::equals);
+        return causes;
+    }
+
+    TestStore restoring(Backup backup) {
+        for (RestorePart part : backup.parts("restore")) {
+            state.apply(published().lastApplied() + 1, CommandCodec.encode(part));
+            state.publish();
+        }
+        return this;
+    }
+
     /** The state after a snapshot of it was written and read again. */
     PublishedState reread() {
         return Backup.read(Backup.of(published(), "", "", 0).toBytes()).state();
@@ -111,7 +139,8 @@ final class TestStore {
 
     /** Returns the revision afterwards. */
     long apply(StampedCommand command) {
-        state.apply(published().lastApplied() + 1, CommandCodec.encode(command.stamped(stamp)));
+        state.apply(published().lastApplied() + 1,
+                CommandCodec.encode(command.stamped(stamp.causedBy(storesCauses ? command.cause() : null))));
         state.publish();
         return published().revision();
     }

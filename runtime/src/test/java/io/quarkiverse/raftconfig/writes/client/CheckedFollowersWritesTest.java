@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerWritePolicy;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
@@ -106,6 +107,37 @@ class CheckedFollowersWritesTest {
                 IntStream.range(0, count).mapToObj(i -> new Change("password" + i, "1", Expectation.none())).toList());
 
         assertThatThrownBy(() -> accepted(write)).cause().hasMessageContaining(message);
+    }
+
+    @Test
+    void aFollowerNamesOnlyTheCausesThatItsCallerCouldHave() {
+        // given a property that had the value which the follower writes at revision 1, but not at revision 2
+        store.put("shop.x", "INFO");
+        store.put("shop.x", "2");
+        store.put("shop.x", "3");
+        Cause imported = Cause.of(Cause.Kind.IMPORT).with(Cause.Detail.SOURCE, "a.yaml");
+
+        // then the member accepts an import, and a rollback or an undo that restores the value
+        for (Cause named : List.of(imported, to(Cause.Kind.ROLLBACK, 1), to(Cause.Kind.UNDO, 2))) {
+            assertThat(causeOf(put("shop.x").causedBy(named))).isEqualTo(named);
+        }
+        // and any other cause becomes a change
+        for (Cause named : List.of(Cause.CHANGE.approved("ann"), imported.approved("ann"), imported.proposed(),
+                imported.with(Cause.Detail.PROPOSER, "ann"), imported.with(Cause.Detail.COMMIT, "x".repeat(201)),
+                to(Cause.Kind.ROLLBACK, 2), to(Cause.Kind.ROLLBACK, 9), to(Cause.Kind.UNDO, 3), Cause.of(Cause.Kind.UNDO),
+                Cause.of(Cause.Kind.PLAN_BEGIN), Cause.of(Cause.Kind.RETIREMENT))) {
+            assertThat(causeOf(put("shop.x").causedBy(named))).isEqualTo(Cause.CHANGE);
+        }
+        // and the command of a rollback, also from an earlier version, is a rollback
+        assertThat(causeOf(new Rollback("", "why", "key", 2, "shop."))).isEqualTo(to(Cause.Kind.ROLLBACK, 2));
+    }
+
+    private Cause causeOf(StampedCommand write) {
+        return ((StampedCommand) accepted(write)).cause();
+    }
+
+    private static Cause to(Cause.Kind kind, long revision) {
+        return Cause.of(kind).with(Cause.Detail.REVISION, revision);
     }
 
     private Command accepted(StampedCommand write) {

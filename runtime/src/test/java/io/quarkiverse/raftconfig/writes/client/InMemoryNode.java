@@ -29,6 +29,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -160,7 +161,8 @@ public final class InMemoryNode extends UnusedNode {
             var stamp = new Transaction.Stamp(leaderMillis, keysMax, 600_000, history).showing(leaderMillis).namingCallers();
             Command stamped = command instanceof StampedCommand unstamped
                     ? unstamped.stamped(
-                            unstamped.stamp().history().revisions() == 0 ? stamp.keeping(HistoryLimits.NOTHING) : stamp)
+                            (unstamped.stamp().history().revisions() == 0 ? stamp.keeping(HistoryLimits.NOTHING) : stamp)
+                                    .causedBy(featureLevel >= Features.CAUSES ? unstamped.cause() : null))
                     : command;
             Outcome outcome = state.apply(++index, CommandCodec.encode(stamped));
             tellOf(state::publish);

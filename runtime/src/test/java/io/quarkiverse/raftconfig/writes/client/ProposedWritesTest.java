@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
@@ -28,6 +29,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.ApprovalWrite;
 import io.quarkiverse.raftconfig.writes.ChangeWrite;
+import io.quarkiverse.raftconfig.writes.RollbackWrite;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.WriteSchedule;
@@ -85,6 +87,36 @@ class ProposedWritesTest {
             assertThat(it.kind()).isEqualTo(PlannedChange.Kind.BEGIN);
         });
         assertThat(store.list("")).hasSize(1);
+    }
+
+    @Test
+    void anApprovalHasTheCauseOfWhatWasProposed() {
+        // given a proposed rollback with a comment of its own
+        store.put("x", "1");
+        store.put("x", "2");
+        Write write = Write.of(Write.Origin.HTTP, new RollbackWrite(1, ""), new Transaction("ann", "why", null, List.of()),
+                TIMEOUT);
+        Proposal proposal = Objects.requireNonNull(client.write(write).await().indefinitely().proposal());
+
+        // when
+        long approval = approve(proposal, null, null).revision();
+
+        // then
+        Cause rollback = Cause.of(Cause.Kind.ROLLBACK).with(Cause.Detail.REVISION, 1);
+        assertThat(client.state().causeOf(proposal.revision())).isEqualTo(rollback.proposed());
+        assertThat(client.state().causeOf(approval)).isEqualTo(rollback.approved("ann"));
+    }
+
+    @Test
+    void aProposalFromBeforeTheLevelOfCausesKeepsTheCauseOfItsComment() {
+        replica.featureLevel = Features.CAUSES - 1;
+        Proposal proposal = propose(write("ann", "x", "1").commented("imported from a.yaml (1 property)"));
+        replica.featureLevel = Features.CAUSES;
+
+        approve(proposal, null, null);
+
+        assertThat(client.state().operationOf(client.state().get("x").orElseThrow()).text(Cause.Detail.SOURCE))
+                .isEqualTo("a.yaml");
     }
 
     private static Transaction write(String by, String name, String value) {

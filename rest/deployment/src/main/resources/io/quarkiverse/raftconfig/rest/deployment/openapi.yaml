@@ -2154,7 +2154,7 @@ paths:
       x-codeSamples:
         - lang: Shell
           source: |
-            curl -X PUT -H 'Content-Type: application/json' -d '{"level": 8}' "$API/feature-level"
+            curl -X PUT -H 'Content-Type: application/json' -d '{"level": 9}' "$API/feature-level"
 
   /secrets/encrypt:
     post:

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
+import java.util.Map;
+import java.util.List;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -52,11 +54,43 @@ public class RollbacksApiChapter {
         given().queryParam("prefix", "undo.").get(LIST).then()
                 .body("properties.name", contains("undo.changed", "undo.removed")).body("properties.value", contains("1", "1"));
         given().get(ONE, "other.a").then().statusCode(200);
-        given().get(V1 + "/revisions/{n}", revision).then().body("comment", equalTo("undone"));
+        given().get(V1 + "/revisions/{n}", revision).then().body("comment", equalTo("undone"))
+.body("cause", equalTo(Map.of("kind", "rollback", "revision", good)));
 
         // when nothing differs, then there is no new revision
         to(good, "undo.").post(ROLLBACKS).then().statusCode(200).body("revision", equalTo(revision))
                 .body("changes", empty());
+    }
+
+    @Test
+    void aCommentImitatesNoCause() {
+        for (String comment : List.of("Rollback to revision 3", "Undo of revision 3", "imported from a.yaml (1 property)",
+                "proposed by ann: why", "rejected: why", "withdrawn", "planned end", "planned change dropped: why",
+                "Retirement of orders")) {
+            given().contentType("text/plain").body("1").queryParam("comment", comment).put(ONE, "imitated.a").then()
+                    .body("comment", equalTo(comment));
+
+            given().get(ONE + "/history", "imitated.a").then().body("revisions[0].cause", equalTo(Map.of("kind", "change")));
+            given().get(ONE, "imitated.a").then().body("$", not(hasKey("importedFrom")));
+        }
+    }
+
+    @Test
+    void anImportAndAnUndoHaveTheirCauses() {
+        // given an import from a source
+        int imported = given().contentType("text/plain").body("caused.a=1").header("If-Match", "*")
+                .post(V1 + "/import?source=a.properties&commit=3f2a&prefix=caused.").then().statusCode(200).extract()
+                .path("revision");
+        given().get(V1 + "/revisions/{n}", imported).then().body("cause",
+                equalTo(Map.of("kind", "import", "source", "a.properties", "commit", "3f2a", "count", 1)));
+        given().get(ONE, "caused.a").then().body("importedFrom", equalTo("a.properties"));
+
+        // when a transaction takes a later change back, then it is an undo
+        int changed = put("caused.a", "2");
+        given().contentType("application/json").body(Map.of("compare", List.of(Map.of("name", "caused.a", "revision", changed)),
+                "success", List.of(Map.of("name", "caused.a", "value", "1")))).post(V1 + "/transactions").then().statusCode(200);
+        given().get(ONE + "/history", "caused.a").then().body("revisions[0].cause",
+                equalTo(Map.of("kind", "undo", "revision", changed)));
     }
 
     @Test

@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.rest.http;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
@@ -41,6 +44,13 @@ public final class PropertyViews {
                 .put("comment", property.comment());
     }
 
+    /** As {@link #property}, with the source that has imported it. */
+    public static ObjectNode stored(Property property, ClientVisibleState state, NameRules rules) {
+        String source = state.operationOf(property).text(Cause.Detail.SOURCE);
+        ObjectNode view = property(property, rules);
+        return source == null ? view : view.put("importedFrom", source);
+    }
+
     public static ObjectNode putValue(ObjectNode view, @Nullable String value, boolean isHidden) {
         return isHidden ? view.putNull("value").put("masked", true) : view.put("value", value);
     }
@@ -67,23 +77,41 @@ public final class PropertyViews {
     }
 
     /** A revision without its changes. */
-    public static ObjectNode head(Revision revision) {
+    public static ObjectNode head(Revision revision, Cause cause) {
         return Json.object().put("revision", revision.revision())
                 .put("by", revision.by())
                 .put("at", revision.at().toString())
-                .put("comment", revision.comment());
+                .put("comment", revision.comment())
+                .set("cause", cause(cause));
     }
 
-    public static ObjectNode revision(Revision revision, NameRules rules) {
-        ObjectNode view = head(revision);
+    public static ObjectNode cause(Cause cause) {
+        ObjectNode view = Json.object().put("kind", cause.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        cause.details().forEach((detail, text) -> view.set(detail.name().toLowerCase(Locale.ROOT),
+                detail.isNumber() ? view.numberNode(cause.number(detail)) : view.textNode(text)));
+        return cause.of() == null ? view : view.set("of", cause(cause.of()));
+    }
+
+    /** What a revision with this cause has done to the proposal that it has ended. Empty if it has only removed it. */
+    public static Optional<String> outcome(Cause cause) {
+        return Optional.ofNullable(switch (cause.kind()) {
+            case APPROVAL -> "approved";
+            case REJECTION -> "rejected";
+            case WITHDRAWAL -> "withdrawn";
+            default -> null;
+        });
+    }
+
+    public static ObjectNode revision(Revision revision, Cause cause, NameRules rules) {
+        ObjectNode view = head(revision, cause);
         ArrayNode changes = view.putArray("changes");
         revision.changes().forEach(it -> changes.add(change(it, rules)));
         return view;
     }
 
     /** A revision in the history of one property, and its only change in {@code revision}. */
-    public static ObjectNode propertyRevision(Revision revision, NameRules rules) {
-        return addChange(revision.changes().get(0), head(revision), rules);
+    public static ObjectNode propertyRevision(Revision revision, Cause cause, NameRules rules) {
+        return addChange(revision.changes().get(0), head(revision, cause), rules);
     }
 
     public static ObjectNode change(PropertyChange change, NameRules rules) {
@@ -167,12 +195,12 @@ public final class PropertyViews {
      *
      * @param outcome such as {@code rejected}
      */
-    public static ObjectNode ended(Proposal.Ended ended, String outcome) {
+    public static ObjectNode ended(Proposal.Ended ended, Cause cause, String outcome) {
         Proposal proposal = ended.proposal();
         ObjectNode view = Json.object().put("revision", proposal.revision()).put("by", proposal.by())
                 .put("at", proposal.at().toString()).put("comment", proposal.comment());
         proposal.names().forEach(view.putArray("names")::add);
-        view.set("end", head(ended.end()).put("outcome", outcome));
+        view.set("end", head(ended.end(), cause).put("outcome", outcome));
         return view;
     }
 

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -46,8 +47,11 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
  * @param keptSecrets those whose values in the file are ignored because of {@code secrets=missing}
  */
 record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff diff, List<Change> confirmed,
-        @Nullable String comment, List<ImportDrift> drift, List<ImportDrift> overrides, List<String> missingSecrets,
+        Cause cause, @Nullable String comment, List<ImportDrift> drift, List<ImportDrift> overrides,
+        List<String> missingSecrets,
         List<String> keptSecrets) {
+
+    private static final Cause WITHOUT_SOURCE = Cause.of(Cause.Kind.IMPORT);
 
     /**
      * @param revision of {@code state} that the file is based on
@@ -90,7 +94,8 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
                 validator);
         List<String> keptSecrets = options.keepsSecrets() ? secrets.kept(options::covers, diff.changes()) : List.of();
         if (marks == null) {
-            return new ImportDraft(file, table, diff, List.of(), file.request().comment(), List.of(), overrides, missing,
+            return new ImportDraft(file, table, diff, List.of(), WITHOUT_SOURCE, file.request().comment(), List.of(), overrides,
+                    missing,
                     keptSecrets);
         }
         // An import also keeps the drift of a property that it skips, and the next import must find it again.
@@ -98,7 +103,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         kept.removeIf(it -> written.contains(it.name()));
         ImportSourceMarks.Marked marked = marks.mark(diff.changes(), sameValues(file, secrets, validator), kept,
                 file.request().comment());
-        return new ImportDraft(file, table, diff, marked.confirmed(), marked.comment(),
+        return new ImportDraft(file, table, diff, marked.confirmed(), marked.cause(), marked.comment(),
                 overwrites ? new DriftSearch(marks).overwrittenBy(diff.changes(), overrides) : kept, overrides, missing,
                 keptSecrets);
     }
@@ -106,7 +111,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
     /** For a repeated import without the properties from before, so that the whole file counts as different. */
     static ImportDraft ofWholeFile(PropertyFiles.Import file, ConfigTable empty, WriteValidator validator) {
         return new ImportDraft(file, empty, ImportDiff.of(file, empty, validator, change -> null, differences -> Set.of()),
-                List.of(), null, List.of(), List.of(), List.of(), List.of());
+                List.of(), WITHOUT_SOURCE, null, List.of(), List.of(), List.of(), List.of());
     }
 
     /** A dry run ignores that a change needs a trial, unless it is to show what is left out. */
@@ -130,7 +135,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
     Write write() {
         WriteRequest request = file.request();
         List<Change> all = Stream.concat(diff.changes().stream(), confirmed.stream()).toList();
-        Transaction transaction = request.transaction(comment, all).expecting(before.revision())
+        Transaction transaction = request.transaction(comment, all).causedBy(cause).expecting(before.revision())
                 .withExpectedPrefix(file.options().prefix());
         return request.write(ImportWrite.KIND, transaction)
                 .withImportSafeguards(file.options().safeguards().withOverrides(overrides));

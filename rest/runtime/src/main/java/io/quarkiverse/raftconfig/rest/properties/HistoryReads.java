@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
@@ -65,7 +66,7 @@ public final class HistoryReads {
             }
             ObjectNode view = Json.object().put("name", name);
             fill(call, view, state, before(cursor, revisions.stream()).map(it -> new Entry(it, List.of(), null)), limit,
-                    it -> withMaker(PropertyViews.propertyRevision(it.revision, names), it.revision, state));
+                    it -> inHistoryOfProperty(it.revision, state.causeOf(it.revision.revision())));
             if (planned != null) {
                 view.set("planned", PropertyViews.planned(planned, names));
             }
@@ -194,16 +195,21 @@ public final class HistoryReads {
         return newestFirst.filter(it -> cursor == null || it.revision() < cursor.revision());
     }
 
-    private static ObjectNode withMaker(ObjectNode view, Revision revision, ClientVisibleState state) {
-        return state.isByLeader(revision.revision()) ? view.put("byLeader", true) : view;
+    private ObjectNode inHistoryOfProperty(Revision revision, Cause cause) {
+        return withMaker(PropertyViews.propertyRevision(revision, cause, names), cause);
+    }
+
+    private static ObjectNode withMaker(ObjectNode view, Cause cause) {
+        return cause.isPlanStep() ? view.put("byLeader", true) : view;
     }
 
     private ObjectNode view(Entry entry, ClientVisibleState state) {
-        ObjectNode view = withMaker(PropertyViews.revision(entry.revision, names), entry.revision, state);
+        Cause cause = state.causeOf(entry.revision.revision());
+        ObjectNode view = withMaker(PropertyViews.revision(entry.revision, cause, names), cause);
         Proposal proposal = entry.proposal;
         if (proposal != null) {
             String event = proposal.revision() == entry.revision.revision() ? "proposed"
-                    : ProposalOperations.outcome(entry.revision).orElse("removed");
+                    : PropertyViews.outcome(cause).orElse("removed");
             ArrayNode list = view.putObject("proposal").put("revision", proposal.revision()).put("by", proposal.by())
                     .put("event", event).putArray("names");
             proposal.names().stream().distinct().forEach(list::add);

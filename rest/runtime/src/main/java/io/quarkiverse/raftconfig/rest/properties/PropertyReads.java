@@ -115,7 +115,7 @@ public final class PropertyReads {
             if (list.size() == limit || bytes > PropertyViews.PAGE_BYTES) {
                 break;
             }
-            ObjectNode one = PropertyViews.property(property, names);
+            ObjectNode one = PropertyViews.stored(property, client.state(), names);
             Long proposal = proposals.get(property.name());
             if (proposal != null) {
                 one.put("proposal", proposal);
@@ -148,7 +148,7 @@ public final class PropertyReads {
         if (ETags.name(headers.getRequestHeader("If-None-Match"), property.revision(), representation)) {
             return Response.notModified().header("ETag", etag);
         } else if (type.equals(MediaTypes.JSON)) {
-            return Responses.ok(PropertyViews.property(property, names)).header("ETag", etag);
+            return Responses.ok(PropertyViews.stored(property, client.state(), names)).header("ETag", etag);
         } else if (PropertyViews.isSecret(property, names)) {
             throw Problem.notAcceptable("application/json, without the value: " + name + " is secret");
         }

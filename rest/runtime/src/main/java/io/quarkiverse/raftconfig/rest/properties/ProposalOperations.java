@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
@@ -14,12 +13,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
@@ -50,7 +49,7 @@ import io.smallrye.mutiny.Uni;
 public final class ProposalOperations {
     /** How many ended proposals are shown. */
     private static final int ENDED_MAX = 20;
-    /** How the comments of revisions begin that end a proposal. */
+    /** How the comment of a revision begins that ends a proposal. Below feature level 9, its cause is derived from this. */
     private static final String APPROVED = "proposed by ";
     private static final String REJECTED = "rejected";
     private static final String WITHDRAWN = "withdrawn";
@@ -83,20 +82,15 @@ public final class ProposalOperations {
             open.forEach(it -> list.add(withFailedTrial(PropertyViews.proposal(it, state, names), it.revision())));
             ArrayNode ended = view.putArray("ended");
             state.narrowedTo(prefix).endedProposals().filter(it -> isShown.test(it.proposal()))
-                    .map(ProposalOperations::ended).flatMap(Optional::stream).limit(ENDED_MAX).forEach(ended::add);
+                    .map(it -> ended(it, state.causeOf(it.end().revision()))).flatMap(Optional::stream).limit(ENDED_MAX)
+                    .forEach(ended::add);
             return Responses.ok(view);
         });
     }
 
-    private static Optional<ObjectNode> ended(Proposal.Ended ended) {
-        return outcome(ended.end()).map(outcome -> PropertyViews.ended(ended, outcome));
-    }
-
-    /** What {@code end} has done to a proposal. Empty if it was neither approved, rejected nor withdrawn, but rolled back. */
-    public static Optional<String> outcome(Revision end) {
-        String comment = Objects.requireNonNullElse(end.comment(), "");
-        return Stream.of(APPROVED, REJECTED, WITHDRAWN).filter(comment::startsWith).findFirst()
-                .map(it -> it.equals(APPROVED) ? "approved" : it);
+    /** Empty if the proposal was neither approved, rejected nor withdrawn, but removed by a rollback or a retirement. */
+    private static Optional<ObjectNode> ended(Proposal.Ended ended, Cause cause) {
+        return PropertyViews.outcome(cause).map(outcome -> PropertyViews.ended(ended, cause, outcome));
     }
 
     private ObjectNode withFailedTrial(ObjectNode view, long proposal) {
@@ -218,9 +212,11 @@ public final class ProposalOperations {
                 throw Problem.invalid("comment", "is required: why you reject the proposal of somebody else");
             }
             String comment = (isOwn ? WITHDRAWN : REJECTED) + (reason == null ? "" : ": " + reason);
+            Cause cause = Cause.of(isOwn ? Cause.Kind.WITHDRAWAL : Cause.Kind.REJECTION)
+                    .with(Cause.Detail.PROPOSER, proposal.by()).with(Cause.Detail.REASON, reason);
             Write end = Write
                     .of(Write.Origin.HTTP, new EndProposalWrite(proposal.revision()),
-                            new Transaction(caller.name(), comment, null, List.of()), timeout)
+                            new Transaction(caller.name(), comment, null, List.of()).causedBy(cause), timeout)
                     .with(Write.Option.AFTER_READ)
                     .with(Write.Option.DRY_RUN, isDryRun);
             return client.write(end).map(done -> {

@@ -14,6 +14,8 @@ import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Cause;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
@@ -42,11 +44,11 @@ final class EventEncoder {
      *
      * @param revision with changes to names with the prefix of {@code selection} only
      */
-    Iterator<Buffer> change(Revision revision, PropertySelection selection) {
+    Iterator<Buffer> change(Revision revision, Cause cause, PropertySelection selection) {
         List<PropertyChange> selected = !selection.isFiltered() ? revision.changes()
                 : revision.changes().stream().filter(it -> selection.has(it.name())).toList();
         if (selected.size() < revision.changes().size() || isLarge(selected)) {
-            String fields = new String(Json.bytes(PropertyViews.head(revision)), StandardCharsets.UTF_8);
+            String fields = new String(Json.bytes(PropertyViews.head(revision, cause)), StandardCharsets.UTF_8);
             return new Parts<>(
                     head(Long.toString(revision.revision()), "change")
                             .appendString(fields.substring(0, fields.length() - 1) + ",\"changes\":["),
@@ -54,7 +56,8 @@ final class EventEncoder {
                     it -> element("change", revision.revision(), it.name(), () -> PropertyViews.change(it, rules)));
         }
         return List.of(cached("event " + revision.revision() + " " + selection.prefix(),
-                () -> event(Long.toString(revision.revision()), "change", PropertyViews.revision(revision, rules)))).iterator();
+                () -> event(Long.toString(revision.revision()), "change", PropertyViews.revision(revision, cause, rules))))
+                .iterator();
     }
 
     private boolean isLarge(List<PropertyChange> changes) {
@@ -107,13 +110,14 @@ final class EventEncoder {
     }
 
     /** @param clusterId empty if unknown */
-    Iterator<Buffer> snapshot(ConfigSnapshot state, PropertySelection selection, String clusterId) {
-        String revision = Long.toString(state.revision());
+    Iterator<Buffer> snapshot(ConfigSnapshot snapshot, ClientVisibleState state, PropertySelection selection,
+            String clusterId) {
+        String revision = Long.toString(snapshot.revision());
         return new Parts<>(
                 head(revision, "snapshot").appendString("{\"revision\":" + revision + ",\"clusterId\":"
                         + (clusterId.isEmpty() ? "null" : "\"" + clusterId + "\"") + ",\"properties\":["),
-                state.properties().values().stream().filter(it -> selection.has(it.name())).iterator(),
-                it -> element("property", it.revision(), it.name(), () -> PropertyViews.property(it, rules)));
+                snapshot.properties().values().stream().filter(it -> selection.has(it.name())).iterator(),
+                it -> element("property", it.revision(), it.name(), () -> PropertyViews.stored(it, state, rules)));
     }
 
     /** Encodes an event that ends with a list. It may be larger than the write queue of a connection should be. */

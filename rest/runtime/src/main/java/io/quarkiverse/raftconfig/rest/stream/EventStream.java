@@ -172,10 +172,11 @@ final class EventStream {
         }
         isSnapshot = event instanceof WatchEvent.Snapshot;
         if (event instanceof WatchEvent.Snapshot opening) {
-            parts = encoder.snapshot(opening.state(), selection, watch.clusterId());
+            parts = encoder.snapshot(opening.state(), watch.takeStateOfEvent(), selection, watch.clusterId());
             return parts.next();
         } else if (event instanceof WatchEvent.Change change) {
-            parts = encoder.change(change.revision(), selection);
+            parts = encoder.change(change.revision(), watch.takeStateOfEvent().causeOf(change.revision().revision()),
+                    selection);
             return parts.next();
         } else if (event instanceof WatchEvent.Reset reset) {
             return EventEncoder.reset(reset.oldestRevision());

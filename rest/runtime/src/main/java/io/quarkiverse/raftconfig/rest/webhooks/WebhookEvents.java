@@ -21,12 +21,13 @@ import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedStarts;
 import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.rest.http.Json;
-import io.quarkiverse.raftconfig.rest.properties.ProposalOperations;
+import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.EventType;
 
 /** Makes the events of one webhook. An application's webhook gets only events about that application. */
@@ -74,37 +75,40 @@ final class WebhookEvents {
     /** A revision has at most one event. An approval is a change that names its proposal. */
     private @Nullable WebhookEvent of(Revision revision) {
         long number = revision.revision();
+        Cause cause = own.causeOf(number);
         List<String> changed = revision.changes().stream().map(PropertyChange::name).filter(this::isOwn).toList();
         Proposal made = ifOwn(own.proposalMadeAt(number));
         Proposal ended = ifOwn(own.proposalEndedAt(number));
         List<PlannedChange> dropped = own.planEvents(number).stream().filter(it -> it.type() == PlanEvent.Type.DROPPED)
                 .map(PlanEvent::plan).filter(it -> isOwn(it.name())).toList();
         if (!changed.isEmpty()) {
-            return event(EventType.PROPERTIES_CHANGED, revision, changed, "history", ended);
+            return event(EventType.PROPERTIES_CHANGED, revision, cause, changed, "history", ended);
         } else if (made != null) {
-            return event(EventType.PROPOSAL_WAITING, revision, made.names(), "proposals", made);
+            return event(EventType.PROPOSAL_WAITING, revision, cause, made.names(), "proposals", made);
         } else if (ended != null) {
-            return event(EventType.PROPOSAL_ENDED, revision, ended.names(), "history", ended);
+            return event(EventType.PROPOSAL_ENDED, revision, cause, ended.names(), "history", ended);
         } else if (!dropped.isEmpty()) {
-            // The comment of the revision has the reason, which may name another application.
+            // The comment and the cause of the revision have the reason, which may name another application.
             Revision asPlanned = new Revision(number, dropped.get(0).by(), revision.at(), dropped.get(0).comment(), List.of());
-            return event(EventType.PLAN_DROPPED, asPlanned, dropped.stream().map(PlannedChange::name).toList(), "history",
+            return event(EventType.PLAN_DROPPED, asPlanned, Cause.of(cause.kind()),
+                    dropped.stream().map(PlannedChange::name).toList(), "history",
                     null);
         }
         return null;
     }
 
-    private WebhookEvent event(EventType type, Revision revision, List<String> names, String page,
+    private WebhookEvent event(EventType type, Revision revision, Cause cause, List<String> names, String page,
             @Nullable Proposal proposal) {
         ObjectNode data = data(page).put("revision", revision.revision()).put("by", revision.by());
         if (revision.comment() != null) {
             data.put("comment", revision.comment());
         }
+        data.set("cause", PropertyViews.cause(cause));
         addNames(data, names);
         if (proposal != null) {
             ObjectNode view = data.putObject("proposal").put("revision", proposal.revision()).put("by", proposal.by());
             if (type != EventType.PROPOSAL_WAITING) {
-                view.put("outcome", ProposalOperations.outcome(revision).orElse("removed"));
+                view.put("outcome", PropertyViews.outcome(cause).orElse("removed"));
             }
         }
         return new WebhookEvent(id(String.valueOf(revision.revision())), type, revision.at(), data, revision.revision());

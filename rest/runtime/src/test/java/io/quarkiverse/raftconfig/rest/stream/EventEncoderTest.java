@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.vertx.core.buffer.Buffer;
@@ -26,8 +27,8 @@ class EventEncoderTest {
     void allWatchesShareASmallChange() {
         Revision revision = revision(1);
 
-        assertThat(encoder.change(revision, PropertySelection.of("")).next())
-                .isSameAs(encoder.change(revision, PropertySelection.of("")).next());
+        assertThat(encoder.change(revision, Cause.CHANGE, PropertySelection.of("")).next())
+                .isSameAs(encoder.change(revision, Cause.CHANGE, PropertySelection.of("")).next());
     }
 
     @Test
@@ -35,11 +36,11 @@ class EventEncoderTest {
         Revision revision = revision(100);
 
         List<Buffer> parts = new ArrayList<>();
-        encoder.change(revision, PropertySelection.of("")).forEachRemaining(parts::add);
+        encoder.change(revision, Cause.CHANGE, PropertySelection.of("")).forEachRemaining(parts::add);
 
         assertThat(parts).allMatch(it -> it.length() < 100_000);
         assertThat(parts.stream().map(Buffer::toString).collect(Collectors.joining())).isEqualTo(
-                "id: 100\nevent: change\ndata: " + PropertyViews.revision(revision, NameRules.DEFAULTS) + "\n\n");
+                "id: 100\nevent: change\ndata: " + PropertyViews.revision(revision, Cause.CHANGE, NameRules.DEFAULTS) + "\n\n");
     }
 
     private static Revision revision(int changes) {

@@ -143,6 +143,9 @@ public final class LogAppender {
         if (reads(Features.SECRET_MARKS)) {
             stamp = stamp.with(write.stamp().secrecy() == Secrecy.REVEALED ? Secrecy.REVEALED : Secrecy.MARKED);
         }
+        if (reads(Features.CAUSES)) {
+            stamp = stamp.causedBy(write.cause());
+        }
         return reads(Features.NAMED_CALLERS) ? write.stamped(stamp.namingCallers()) : write.unnamed().stamped(stamp);
     }
 

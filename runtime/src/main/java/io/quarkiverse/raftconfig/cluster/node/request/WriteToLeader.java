@@ -12,6 +12,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.cluster.ports.TraceContext;
 import io.quarkiverse.raftconfig.cluster.ports.WriteTracer;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.Features;
@@ -39,6 +40,11 @@ record WriteToLeader(SharedNodeServices services, Command command,
         int leaderLevel = services.transport().featureLevel(leader);
         boolean knowsNames = leaderLevel >= Features.NAMED_CALLERS;
         Command sent = !knowsNames && command instanceof StampedCommand write ? write.unnamed() : command;
+        // Until the connection is open, only the level of the cluster shows what the leader can read.
+        if (Math.max(leaderLevel, services.host().core().membership().featureLevel()) < Features.CAUSES
+                && sent instanceof StampedCommand write) {
+            sent = write.causedBy(Cause.CHANGE);
+        }
         Bytes bytes = Bytes.wrap(CommandCodec.encode(sent));
         TraceContext trace = leaderLevel >= Features.TRACED_WRITES ? span.context() : null;
         return services.transport().request(leader, new PeerRequest.Propose(timeoutMillis, bytes, trace), timeoutMillis)

@@ -1,0 +1,160 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operation that has made a revision (ADR 0126). The node that takes a write sets it, so no comment can imitate it.
+ * <p>
+ * The bytes have the position of a {@link Kind} and of a {@link Detail} in its enum. So add new constants only at the end.
+ *
+ * @param details in the order of their constants
+ * @param of what a proposal proposes, or what an approval makes; null for other kinds. It has no {@code of} itself
+ */
+public record Cause(Kind kind, Map<Detail, String> details, @Nullable Cause of) {
+
+    public static final Cause CHANGE = of(Kind.CHANGE);
+
+    public enum Kind {
+        /** Any write that has no other kind. */
+        CHANGE,
+        IMPORT,
+        ROLLBACK,
+        UNDO,
+        RETIREMENT,
+        PROPOSAL,
+        APPROVAL,
+        REJECTION,
+        WITHDRAWAL,
+        /** The leader has made a change that was planned for this time. */
+        PLAN_BEGIN,
+        /** The leader has ended a temporary value. */
+        PLAN_END,
+        /** The leader has removed a due plan without making its change. */
+        PLAN_DROP,
+        /** The leader has subtracted the time for which all nodes were stopped from the durations of plans. */
+        PLAN_SHORTENING
+    }
+
+    public enum Detail {
+        /** The revision that a rollback restores, or that an undo takes back. */
+        REVISION,
+        /** Where an imported file comes from. */
+        SOURCE,
+        /** The version of an imported file. */
+        COMMIT,
+        /** How many properties the source has after an import. */
+        COUNT,
+        /** The retired application. */
+        APPLICATION,
+        /** The author of a proposal that was approved, rejected or withdrawn. */
+        PROPOSER,
+        /** Why a proposal was rejected or withdrawn, or why a plan was dropped. */
+        REASON;
+
+        public boolean isNumber() {
+            return this == REVISION || this == COUNT;
+        }
+    }
+
+    public Cause {
+        Map<Detail, String> sorted = new EnumMap<>(Detail.class);
+        sorted.putAll(details);
+        details = Collections.unmodifiableMap(sorted);
+        if (of != null && of.of != null) {
+            throw new IllegalArgumentException("a cause has at most one cause inside it");
+        } else if (details.entrySet().stream().anyMatch(it -> it.getKey().isNumber() && Long.parseLong(it.getValue()) < 0)) {
+            throw new IllegalArgumentException("the numbers of a cause must not be negative");
+        }
+    }
+
+    public static Cause of(Kind kind) {
+        return new Cause(kind, Map.of(), null);
+    }
+
+    /** The same, with one more detail. Returns this cause if {@code value} is null. */
+    public Cause with(Detail detail, @Nullable Object value) {
+        if (value == null) {
+            return this;
+        }
+        Map<Detail, String> more = new EnumMap<>(Detail.class);
+        more.putAll(details);
+        more.put(detail, value.toString());
+        return new Cause(kind, more, of);
+    }
+
+    /** The cause of the revision that proposes this operation. */
+    public Cause proposed() {
+        return new Cause(Kind.PROPOSAL, Map.of(), this);
+    }
+
+    /** The cause of the revision that approves this operation. */
+    public Cause approved(String proposer) {
+        return new Cause(Kind.APPROVAL, Map.of(Detail.PROPOSER, proposer), this);
+    }
+
+    /** What was proposed or approved; otherwise this cause. */
+    public Cause operation() {
+        return Objects.requireNonNullElse(of, this);
+    }
+
+    public @Nullable String text(Detail detail) {
+        return details.get(detail);
+    }
+
+    /** Returns -1 if this cause lacks the detail. */
+    public long number(Detail detail) {
+        return Long.parseLong(details.getOrDefault(detail, "-1"));
+    }
+
+    /** Whether the leader has written the revision for a plan. The author of such a revision has only planned it. */
+    public boolean isPlanStep() {
+        return kind == Kind.PLAN_BEGIN || kind == Kind.PLAN_END || kind == Kind.PLAN_DROP || kind == Kind.PLAN_SHORTENING;
+    }
+
+    void writeTo(StateWriter out) {
+        out.u8(kind.ordinal()).all(details.entrySet(), (to, it) -> to.u8(it.getKey().ordinal()).string(it.getValue()))
+                .optional(of, (to, inner) -> inner.writeTo(to));
+    }
+
+    static Cause readFrom(StateReader in) {
+        return read(in, true);
+    }
+
+    private static Cause read(StateReader in, boolean mayHaveInner) {
+        Kind kind = constant(Kind.values(), in);
+        Map<Detail, String> details = new EnumMap<>(Detail.class);
+        for (int left = in.count(); left > 0; left--) {
+            if (details.put(constant(Detail.values(), in), in.string()) != null) {
+                throw new MalformedStateException("a cause has a detail twice");
+            }
+        }
+        boolean hasInner = in.flag();
+        if (hasInner && !mayHaveInner) {
+            throw new MalformedStateException("a cause has more than one cause inside it");
+        }
+        try {
+            return new Cause(kind, details, hasInner ? read(in, false) : null);
+        } catch (IllegalArgumentException e) {
+            throw new MalformedStateException("not a cause", e);
+        }
+    }
+
+    private static <T> T constant(T[] all, StateReader in) {
+        int code = in.u8();
+        if (code >= all.length) {
+            throw new MalformedStateException("no such kind or detail of a cause: " + code);
+        }
+        return all[code];
+    }
+
+    /** Without the details, because a reason is a part of a comment, which may be secret. */
+    @Override
+    public String toString() {
+        return of == null ? kind.name() : kind + " of " + of;
+    }
+}

@@ -1,0 +1,112 @@
+package io.quarkiverse.raftconfig.properties.state;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.Revision;
+
+/**
+ * The {@link Cause} of each revision since the cluster has reached the feature level that stores causes. Immutable.
+ * <p>
+ * A cause is needed while the history has its revision, or while a current or an earlier property is from that revision. So the
+ * source of an import is known however short the history is. Only the needed causes are encoded, so it is not part of the
+ * format when a node forgets the others.
+ *
+ * @param first the first revision with a stored cause; 0 for none
+ * @param byRevision without {@link Cause#CHANGE}, which is the most common cause
+ * @param neededBefore the size after the last search for causes that are no longer needed
+ * @param hidesDropReasons as in {@link #withoutDropReasons}
+ */
+record StoredCauses(long first, TreePMap<Long, Cause> byRevision, int neededBefore, boolean hidesDropReasons) {
+
+    static final StoredCauses NONE = new StoredCauses(0, TreePMap.empty(), 0, false);
+
+    /** A search passes through the whole state, so it waits for at least this many new causes. */
+    private static final int NEW_CAUSES_MIN = 64;
+
+    /** Null if {@code revision} was made before causes were stored. */
+    @Nullable
+    Cause find(long revision) {
+        if (first == 0 || revision < first) {
+            return null;
+        }
+        Cause cause = byRevision.getOrDefault(revision, Cause.CHANGE);
+        return hidesDropReasons && cause.kind() == Cause.Kind.PLAN_DROP
+                ? cause.with(Cause.Detail.REASON, ScopeProjection.HIDDEN_REASON)
+                : cause;
+    }
+
+    /** @param cause of the new {@code revision}; null if the feature level is too low to store it */
+    StoredCauses with(long revision, @Nullable Cause cause) {
+        return cause == null ? this
+                : new StoredCauses(first == 0 ? revision : first,
+                        cause.equals(Cause.CHANGE) ? byRevision : byRevision.plus(revision, cause), neededBefore, false);
+    }
+
+    /** The same, with the causes of later revisions. */
+    StoredCauses plus(StoredCauses later) {
+        return new StoredCauses(first, byRevision.plusAll(later.byRevision), neededBefore, false);
+    }
+
+    /** The same for the holder of a token, because the reason for which a plan was dropped may name another application. */
+    StoredCauses withoutDropReasons() {
+        return new StoredCauses(first, byRevision, neededBefore, true);
+    }
+
+    /** Only the cause of {@code revision}. */
+    StoredCauses only(long revision) {
+        return among(Set.of(revision));
+    }
+
+    /** Forgets the causes that are no longer needed, if many were added since the last time. */
+    StoredCauses trimmed(PropertyTable table, History history) {
+        return byRevision.size() < 2 * neededBefore + NEW_CAUSES_MIN ? this : neededBy(table, history);
+    }
+
+    /** Only the needed causes. A follower may already have those of revisions that it will get next, and keeps them. */
+    StoredCauses neededBy(PropertyTable table, History history) {
+        if (byRevision.isEmpty()) {
+            return this;
+        }
+        Set<Long> needed = new HashSet<>(byRevision.tailMap(table.revision(), false).keySet());
+        table.byName().values().forEach(it -> needed.add(it.revision()));
+        for (Revision revision : history.newestFirst()) {
+            needed.add(revision.revision());
+            for (PropertyChange change : revision.changes()) {
+                Property before = change.before();
+                needed.add(before == null ? 0 : before.revision());
+            }
+        }
+        return among(needed);
+    }
+
+    private StoredCauses among(Set<Long> revisions) {
+        SortedMap<Long, Cause> kept = new TreeMap<>();
+        revisions.stream().filter(byRevision::containsKey).forEach(it -> kept.put(it, find(it)));
+        return new StoredCauses(first, TreePMap.fromSortedMap(kept), kept.size(), false);
+    }
+
+    void writeTo(StateWriter out) {
+        out.number(first).all(byRevision.entrySet(), (to, it) -> it.getValue().writeTo(to.number(it.getKey())));
+    }
+
+    static StoredCauses readFrom(StateReader in) {
+        long first = in.place();
+        SortedMap<Long, Cause> causes = new TreeMap<>();
+        for (var entry : in.all(from -> Map.entry(from.place(), Cause.readFrom(from)))) {
+            if (entry.getKey() < (causes.isEmpty() ? first : causes.lastKey() + 1)) {
+                throw new MalformedStateException("the causes are not in order");
+            }
+            causes.put(entry.getKey(), entry.getValue());
+        }
+        return new StoredCauses(first, TreePMap.fromSortedMap(causes), causes.size(), false);
+    }
+}

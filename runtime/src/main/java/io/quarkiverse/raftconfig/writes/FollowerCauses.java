@@ -1,0 +1,62 @@
+package io.quarkiverse.raftconfig.writes;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.state.Cause;
+import io.quarkiverse.raftconfig.properties.state.Cause.Detail;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
+import io.quarkiverse.raftconfig.properties.state.Rollback;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/**
+ * Decides on a member which cause the write of a follower gets. A follower may be faulty or compromised, so it can't name a
+ * cause that says more than its caller could: anybody who may write can import a file, or go back to earlier values.
+ */
+final class FollowerCauses {
+    private static final Set<Detail> OF_IMPORTS = Set.of(Detail.SOURCE, Detail.COMMIT, Detail.COUNT);
+
+    /** The limit of the HTTP API for the source of an import. */
+    private static final int DETAIL_LENGTH_MAX = 200;
+
+    private FollowerCauses() {
+    }
+
+    /** @return {@link Cause#CHANGE} if the follower has named no cause, or one that it may not name */
+    static Cause accepted(StampedCommand write, ClientVisibleState state) {
+        if (write instanceof Rollback rollback) {
+            return Cause.of(Cause.Kind.ROLLBACK).with(Detail.REVISION, rollback.toRevision());
+        }
+        Cause named = write.cause();
+        long revision = named.number(Detail.REVISION);
+        List<Change> changes = ((Transaction) write).allChanges();
+        boolean isAccepted = named.of() == null
+                && named.details().values().stream().allMatch(it -> it.length() <= DETAIL_LENGTH_MAX)
+                && switch (named.kind()) {
+                    case IMPORT -> OF_IMPORTS.containsAll(named.details().keySet());
+                    case ROLLBACK -> named.details().size() == 1 && restore(changes, revision, state);
+                    case UNDO -> named.details().size() == 1 && restore(changes, revision - 1, state);
+                    default -> false;
+                };
+        return isAccepted ? named : Cause.CHANGE;
+    }
+
+    /** Whether each property gets the value that it had at {@code revision}, or after the end that was planned then. */
+    private static boolean restore(List<Change> changes, long revision, ClientVisibleState whole) {
+        ClientVisibleState state = whole.narrowedTo(PropertyOwners.ofAll(changes.stream().map(Change::name).toList()));
+        if (revision < 0 || revision >= state.revision() || !state.reaches(revision)) {
+            return false;
+        }
+        ConfigTable then = state.at(revision);
+        ConfigTable afterEnds = state.permanentAt(revision);
+        return changes.stream().allMatch(change -> Stream.of(then, afterEnds)
+                .anyMatch(it -> Objects.equals(it.get(change.name()).map(Property::value).orElse(null), change.value())));
+    }
+}
