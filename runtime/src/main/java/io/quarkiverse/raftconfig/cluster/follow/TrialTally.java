@@ -54,7 +54,7 @@ public record TrialTally(long open, long fine, long objected, long lost, long sk
         this(open, fine, objected, lost, skipped, failingWithoutValues, readyBuilds, results, Collections.emptySortedMap());
     }
 
-    /** In the order in which they matter. */
+    /** The most important vote comes first. */
     public enum Vote {
         OBJECTED,
         LOST,
@@ -62,7 +62,7 @@ public record TrialTally(long open, long fine, long objected, long lost, long sk
         FINE
     }
 
-    /** What a build has done with the new values. The later ones matter more. */
+    /** What a build has done with the new values. If its instances differ, the later constant counts. */
     public enum Use {
         /** It declares none of the properties. */
         UNDECLARED,
@@ -86,14 +86,14 @@ public record TrialTally(long open, long fine, long objected, long lost, long sk
             text = text.substring(0, Math.min(text.length(), TEXT_MAX));
         }
 
-        /** For people. */
+        /** The result as one printable line. */
         public String shown() {
             String who = (application + " " + instance).strip();
             return PropertyName.printable(who.isEmpty() ? text : who + ": " + text);
         }
     }
 
-    /** One instance, which could be asked. */
+    /** The tally of one instance that is able to try the values. */
     public static TrialTally of(ApplicationBuild build, InstanceResult result) {
         Vote vote = result.vote();
         return new TrialTally(vote == Vote.OPEN ? 1 : 0, vote == Vote.FINE ? 1 : 0, vote == Vote.OBJECTED ? 1 : 0,
@@ -104,7 +104,7 @@ public record TrialTally(long open, long fine, long objected, long lost, long sk
         return new TrialTally(count, 0, 0, 0, 0, 0, List.of(), List.of());
     }
 
-    /** All that have been asked. */
+    /** How many instances were asked to use the values. */
     public long asked() {
         return open + fine + objected + lost;
     }
@@ -113,7 +113,7 @@ public record TrialTally(long open, long fine, long objected, long lost, long sk
         return sum(List.of(this, other));
     }
 
-    /** In one pass: a node may have hundreds of parts below it, with hundreds of builds. */
+    /** Adds all parts in one pass, because a node may have hundreds of followers, with hundreds of builds. */
     public static TrialTally sum(List<TrialTally> parts) {
         SortedMap<ApplicationBuild, Use> uses = new TreeMap<>();
         parts.forEach(part -> part.uses
@@ -128,12 +128,12 @@ public record TrialTally(long open, long fine, long objected, long lost, long sk
         return parts.stream().mapToLong(count).sum();
     }
 
-    /** The same with what this build has done. */
+    /** Returns a copy that also records how {@code build} has used the new values. Of two uses, the later constant is kept. */
     public TrialTally using(ApplicationBuild build, Use use) {
         return and(new TrialTally(0, 0, 0, 0, 0, 0, List.of(), List.of(), new TreeMap<>(Map.of(build, use))));
     }
 
-    /** The same after these instances have disappeared. */
+    /** Returns the tally after all these instances have disappeared. An objection still counts; other votes become lost. */
     public TrialTally lost(String reason) {
         return new TrialTally(0, 0, objected, open + fine + lost, 0, 0, List.of(), results.stream()
                 .map(it -> it.vote() == Vote.OBJECTED ? it
