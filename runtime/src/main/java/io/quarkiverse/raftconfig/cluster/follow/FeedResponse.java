@@ -11,7 +11,6 @@ import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
 import io.quarkiverse.raftconfig.cluster.ask.model.StaleReader;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** The response to a {@link FeedRequest}. */
 public sealed interface FeedResponse {

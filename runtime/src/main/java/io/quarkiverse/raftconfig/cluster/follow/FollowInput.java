@@ -1,5 +1,12 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
+
 /** All that can happen to a {@link FollowerProtocol}. */
 public sealed interface FollowInput {
     record TimePassed() implements FollowInput {
@@ -23,5 +30,23 @@ public sealed interface FollowInput {
 
     /** A request of the application of this node, or of one of its followers ({@link FeedProtocol#received}). */
     record Ask(ReturnAddress returnAddress, long timeoutMillis, FeedRequest request) implements FollowInput {
+    }
+
+    /**
+     * The source has sent a step of a trial. The node stays with it for now, because a move would look like a lost instance.
+     */
+    record TrialInProgress() implements FollowInput {
+    }
+
+    /** The application of this node has started, or its constraints have changed. They are null until they are known. */
+    record ApplicationRuns(ApplicationBuild build, @Nullable BuildConstraints constraints) implements FollowInput {
+    }
+
+    /** Whether the application needs a restart, and which of its beans have failed. */
+    record ConditionChanged(BuildInstances condition) implements FollowInput {
+    }
+
+    /** The current outcome of the application's start. It is reported to the source, and to each later one. */
+    record StartChanged(InstanceStart start) implements FollowInput {
     }
 }

@@ -48,13 +48,11 @@ final class Follower extends Node {
         seen.clear();
         feedProtocol = tree.newFeedProtocol(address, followersMax);
         followerProtocol = new FollowerProtocol(settings, feedProtocol, tree.generator);
-        followerProtocol.runs(build);
-        step(new FollowInput.TimePassed());
+        step(new FollowInput.ApplicationRuns(build, null));
     }
 
     void reportStart(InstanceStart start) {
-        followerProtocol.reportStart(start);
-        step(new FollowInput.TimePassed());
+        step(new FollowInput.StartChanged(start));
     }
 
     /** As a proxy that restarts: both ends see the connection close. */

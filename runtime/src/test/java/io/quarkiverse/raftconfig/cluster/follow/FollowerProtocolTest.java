@@ -406,7 +406,7 @@ class FollowerProtocolTest {
     private FollowerCensus followWithOneBelow() {
         follow(OURS);
         acceptBilling(1);
-        followerProtocol.runs(new ApplicationBuild("orders", "1", List.of()));
+        step(new FollowInput.ApplicationRuns(new ApplicationBuild("orders", "1", List.of()), null));
         FollowerCensus above = new FollowerCensus();
         above.add(new FollowerFeed(now, 1, new FeedFrame.Follow(1, "me:1"), FollowerIdentity.PEER));
         assertThat(passASecond(above)).hasSize(1);

@@ -183,13 +183,8 @@ public final class FollowerNode implements Node {
     }
 
     private void announce() {
-        if (followerProtocol != null && application != null) {
-            followerProtocol.runs(application.build());
-            if (buildConstraints != null) {
-                followerProtocol.reportConstraints(buildConstraints);
-            }
-        }
-        step(new FollowInput.TimePassed());
+        step(application == null ? new FollowInput.TimePassed()
+                : new FollowInput.ApplicationRuns(application.build(), buildConstraints));
     }
 
     private void step(FollowInput input) {
@@ -217,7 +212,7 @@ public final class FollowerNode implements Node {
         server.serveAll();
     }
 
-    /** Without a source, this node would not learn of a withdrawal. So it keeps no write of a holder for later. */
+    /** Without a source, this node would not learn that a token is withdrawn. So it does not queue writes made with a token. */
     private void forward(FeedLink link, FollowInput.Ask ask) {
         boolean hasSource = followerProtocol != null && followerProtocol.hasSource();
         if (link.tokenKey() != null && !hasSource && ask.request() instanceof FeedRequest.Write write) {
@@ -229,10 +224,10 @@ public final class FollowerNode implements Node {
         }
     }
 
-    /** Members ask about new values, or let applications try them: this one, and those that follow this node. */
+    /** The source asks about new values, or has them tried, by this application and by those that follow this node. */
     private void asked(FeedLink source, FeedFrame frame) {
-        if (frame instanceof FeedFrame.Try request && followerProtocol != null) {
-            followerProtocol.stay(loop.nowMillis());
+        if (frame instanceof FeedFrame.Try request) {
+            step(new FollowInput.TrialInProgress());
             FrameFragmenter.of(participant.onTry(request, server)).forEach(source::send);
         } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
             answer(source, ask, RunningApplications.answer(application, server, check, ask.timeoutMillis()));
@@ -287,21 +282,12 @@ public final class FollowerNode implements Node {
 
     @Override
     public CompletionStage<Void> reportStart(InstanceStart start) {
-        return CompletableFuture.runAsync(() -> {
-            if (followerProtocol != null) {
-                followerProtocol.reportStart(start);
-                step(new FollowInput.TimePassed());
-            }
-        }, loop::execute);
+        return CompletableFuture.runAsync(() -> step(new FollowInput.StartChanged(start)), loop::execute);
     }
 
     /** Reports to the members whether the application needs a restart, and which beans have failed. */
     public void reportCondition(BuildInstances condition) {
-        loop.execute(() -> {
-            if (followerProtocol != null) {
-                followerProtocol.reportCondition(condition);
-            }
-        });
+        loop.execute(() -> step(new FollowInput.ConditionChanged(condition)));
     }
 
     private void show(FeedStatus now) {
@@ -317,7 +303,7 @@ public final class FollowerNode implements Node {
                 ports.keeper().changed(now);
             }
         }
-        // First, because the start goes on with the first state, and logs whether it is confirmed.
+        // Before firstState, because the start continues as soon as that completes, and logs whether it is connected.
         if (followerProtocol != null && followerProtocol.hasSource() && isCurrent(now)) {
             connected.complete(null);
         }

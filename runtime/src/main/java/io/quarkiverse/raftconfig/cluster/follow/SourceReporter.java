@@ -1,0 +1,179 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
+import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+
+/**
+ * Reports to the source about the application on this node and all followers below it. A new source gets all reports again.
+ * <ul>
+ * <li>{@link FeedFrame.Report}: their number and lowest revision. It is also the sign of life of this node.
+ * <li>{@link FeedFrame.Pending}: the instances that use old values until they restart.
+ * <li>{@link FeedFrame.Census}: the instances of each build.
+ * <li>{@link FeedFrame.Builds}: the builds that can be asked about a write, and their constraints.
+ * <li>{@link FeedFrame.Starts}: the outcomes of their starts.
+ * </ul>
+ */
+final class SourceReporter {
+    private final FeedProtocol feedProtocol;
+    private final boolean serves;
+
+    private ApplicationBuild build = ApplicationBuild.UNKNOWN;
+    private @Nullable BuildConstraints constraints;
+    private BuildInstances condition = BuildInstances.of(1, 0);
+    private @Nullable InstanceStart start;
+    /** The cluster to which the revision in {@link #start} belongs. */
+    private @Nullable ClusterId clusterAtStart;
+    private Sent sent = new Sent(0, 0);
+
+    /** What was last sent on one link, and when. */
+    private static final class Sent {
+        final long link;
+        FeedFrame.Report report = FeedFrame.Report.NONE;
+        long reportedAtMillis;
+        OutdatedInstances outdated = OutdatedInstances.NONE;
+        KnownCensus census = KnownCensus.NONE;
+        long countedAtMillis;
+        /** The revision of this node at {@link #countedAtMillis}. */
+        long countedRevision;
+        FeedFrame.@Nullable Builds builds;
+        long announcedAtMillis;
+        boolean hasOwnStart;
+        /** A {@link StartTable#version}. */
+        long startsVersion;
+
+        /** The first report is due at once. */
+        Sent(long link, long now) {
+            this.link = link;
+            this.reportedAtMillis = now - FeedTiming.ALIVE_MILLIS;
+        }
+    }
+
+    /** @param serves whether this node accepts followers */
+    SourceReporter(FeedProtocol feedProtocol, boolean serves) {
+        this.feedProtocol = feedProtocol;
+        this.serves = serves;
+    }
+
+    void setApplication(ApplicationBuild build, @Nullable BuildConstraints constraints) {
+        this.build = build;
+        this.constraints = constraints;
+    }
+
+    void setCondition(BuildInstances condition) {
+        this.condition = condition;
+    }
+
+    void setStart(InstanceStart start) {
+        FeedStatus status = feedProtocol.feedStatus();
+        if (this.start == null && status != null) {
+            clusterAtStart = status.cluster();
+        }
+        this.start = start;
+        sent.hasOwnStart = false;
+    }
+
+    /** Returns the frames to send now, and remembers them as sent. */
+    List<FeedFrame> dueReports(long now, FeedSource source) {
+        if (sent.link != source.link) {
+            sent = new Sent(source.link, now);
+        }
+        FeedStatus status = feedProtocol.feedStatus();
+        boolean isSameCluster = status != null && status.cluster().equals(source.cluster);
+        long revision = status != null && isSameCluster ? status.state().revision() : 0;
+        List<FeedFrame> frames = new ArrayList<>();
+        if (addReport(now, source, revision, frames)) {
+            addOutdated(frames);
+            addCensus(now, source, revision, frames);
+        }
+        addBuilds(now, frames);
+        if (isSameCluster) {
+            addStarts(source, frames);
+        }
+        return frames;
+    }
+
+    /** When the next sign of life is due. */
+    long wakeAtMillis() {
+        return sent.reportedAtMillis + FeedTiming.ALIVE_MILLIS;
+    }
+
+    /** Returns whether the report was due. */
+    private boolean addReport(long now, FeedSource source, long revision, List<FeedFrame> frames) {
+        FeedFrame.Report report = feedProtocol.census().total().and(new FeedFrame.Report(1, revision));
+        long pauseMillis = report.equals(sent.report) ? FeedTiming.ALIVE_MILLIS : FeedTiming.REPORT_MILLIS_MIN;
+        if (now - sent.reportedAtMillis < pauseMillis) {
+            return false;
+        }
+        sent.report = report;
+        sent.reportedAtMillis = now;
+        if (source.updatesCensus) {
+            sent.census = sent.census.after(report);
+        }
+        frames.add(report);
+        return true;
+    }
+
+    private void addOutdated(List<FeedFrame> frames) {
+        OutdatedInstances outdated = feedProtocol.census().outdated().and(condition.outdated());
+        if (!outdated.equals(sent.outdated)) {
+            sent.outdated = outdated;
+            frames.add(new FeedFrame.Pending(outdated));
+        }
+    }
+
+    private void addCensus(long now, FeedSource source, long revision, List<FeedFrame> frames) {
+        boolean isDue = sent.census.last().builds().isEmpty() ? !build.equals(ApplicationBuild.UNKNOWN)
+                : now - sent.countedAtMillis >= FeedTiming.ALIVE_MILLIS;
+        if (!isDue) {
+            return;
+        }
+        // The revision that this node had a second ago should have reached all its followers.
+        long settled = source.updatesCensus ? sent.countedRevision : Long.MAX_VALUE;
+        sent.countedAtMillis = now;
+        sent.countedRevision = revision;
+        // Only a node that serves names its credentials. The source fills them in for the others.
+        BuildInstances single = condition.single(revision);
+        FeedFrame.Census census = FeedFrame.Census.sum(Stream.of(
+                FeedFrame.Census.of(build, serves ? single.using(BuildInstances.PEER) : single),
+                feedProtocol.census().instances()));
+        if (!sent.census.isCloseTo(census, settled)) {
+            sent.census = KnownCensus.of(census);
+            frames.add(census);
+        }
+    }
+
+    private void addBuilds(long now, List<FeedFrame> frames) {
+        if (sent.builds != null && now - sent.announcedAtMillis < FeedTiming.REPORT_MILLIS_MIN) {
+            return;
+        }
+        FeedFrame.Builds builds = FeedFrame.Builds.of(build, constraints, feedProtocol.census().builds(),
+                feedProtocol.census().buildConstraints());
+        if (!builds.equals(sent.builds)) {
+            sent.builds = builds;
+            sent.announcedAtMillis = now;
+            frames.add(builds);
+        }
+    }
+
+    private void addStarts(FeedSource source, List<FeedFrame> frames) {
+        InstanceStart own = start == null || sent.hasOwnStart || clusterAtStart == null
+                || !clusterAtStart.equals(source.cluster) ? null : start.withLink(source.link);
+        StartTable below = feedProtocol.census().starts();
+        List<InstanceStart> others = below.since(sent.startsVersion);
+        sent.hasOwnStart = true;
+        sent.startsVersion = below.version();
+        if (own != null || !others.isEmpty()) {
+            frames.add(new FeedFrame.Starts(own, others));
+        }
+    }
+}

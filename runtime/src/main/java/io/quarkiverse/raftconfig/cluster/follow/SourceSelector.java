@@ -1,0 +1,253 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
+
+/**
+ * Chooses the source of a follower: which address it dials and when, which candidate it accepts, and when it leaves its source.
+ * No other part of the {@link FollowerProtocol} opens or closes a link.
+ *
+ * <pre>
+ *            dial                    Alive
+ * no source ──────→ candidate ─────────────────→ source
+ *     ↑                 │ refused, silent, ring    │ lost, too old, ring
+ *     └─── after a ─────┴──────────────────────────┘
+ *        random delay
+ * </pre>
+ *
+ * A node that has a source looks for another one from time to time, and keeps the present one until a candidate accepts it.
+ * Without a source, it keeps its state and its own followers.
+ * <p>
+ * A source whose state nobody confirms is followed only until this node has that state: old values are better than older ones,
+ * or none.
+ */
+final class SourceSelector {
+    /** After this number of referrals, a follower pauses. */
+    private static final int REFERRALS_MAX = 8;
+    /**
+     * The delay does not grow during this number of pauses after referrals. A follower picks a member at random, so it may
+     * reach
+     * a full one, such as the leader, several times in a row. Among a thousand followers, some would otherwise wait for 20
+     * seconds.
+     */
+    private static final int SHORT_PAUSES_MAX = 10;
+
+    private final FollowSettings settings;
+    private final FollowedState state;
+    private final RandomGenerator random;
+    private final Consumer<FollowEffects.Dial> dial;
+    private final Consumer<FollowEffects.Close> close;
+
+    private @Nullable FeedSource source;
+    private @Nullable FeedSource candidate;
+    /** To be dialled before the addresses of the settings. */
+    private List<String> referredTo = new ArrayList<>();
+    /** The referred addresses that were not dialled. They are dialled when the source is lost. */
+    private List<String> spare = List.of();
+    private int referrals;
+    private int pausesAfterReferrals;
+    private int failures;
+    /** When to dial the next candidate. */
+    private long dialAtMillis;
+    private long lastLink;
+    private @Nullable String lastDialled;
+    /** From when a node without a state accepts one that nobody confirms. The wait begins when it first meets such a source. */
+    private long acceptsAgedAtMillis = Long.MAX_VALUE;
+
+    SourceSelector(FollowSettings settings, FollowedState state, RandomGenerator random, Consumer<FollowEffects.Dial> dial,
+            Consumer<FollowEffects.Close> close) {
+        this.settings = settings;
+        this.state = state;
+        this.random = random;
+        this.dial = dial;
+        this.close = close;
+        this.dialAtMillis = settings.addresses().isEmpty() ? Long.MAX_VALUE : 0;
+    }
+
+    @Nullable
+    FeedSource source() {
+        return source;
+    }
+
+    boolean isCandidate(long link) {
+        return candidate != null && candidate.link == link;
+    }
+
+    /** When {@link #checkTimes} has to dial, or to give up a candidate. */
+    long wakeAtMillis() {
+        return candidate != null ? candidate.dialledAtMillis + FeedTiming.ACCEPT_MILLIS_MAX + 1 : dialAtMillis;
+    }
+
+    void checkTimes(long now) {
+        if (source != null && now - source.confirmedAtMillis > FeedTiming.AGE_MILLIS_MAX && !isFetching(now, source)) {
+            leave(now, Reason.AGED);
+        }
+        if (candidate != null && now - candidate.dialledAtMillis > FeedTiming.ACCEPT_MILLIS_MAX) {
+            reject(now, candidate, Reason.SILENT);
+        }
+        if (candidate == null && now >= dialAtMillis) {
+            String address = another(referredTo.isEmpty() ? settings.addresses() : referredTo);
+            lastDialled = address;
+            referredTo.remove(address);
+            candidate = new FeedSource(++lastLink, now);
+            dial.accept(new FollowEffects.Dial(lastLink, address));
+        }
+    }
+
+    /** Whether a later state is on its way from this source. */
+    private boolean isFetching(long now, FeedSource upstream) {
+        return now - upstream.receivedAtMillis <= FeedTiming.AGE_MILLIS_MAX
+                && state.lacks(Objects.requireNonNull(upstream.cluster), upstream.revision);
+    }
+
+    /** A random address other than the last one, which has just failed or belongs to the present source. */
+    private String another(List<String> addresses) {
+        List<String> others = addresses.stream().filter(it -> !it.equals(lastDialled)).toList();
+        List<String> choice = others.isEmpty() ? addresses : others;
+        return choice.get(random.nextInt(choice.size()));
+    }
+
+    /** Handles a frame that is not from the source. Returns the candidate if it has become the source; otherwise null. */
+    @Nullable
+    FeedSource onFirstFrame(long now, long link, FeedFrame frame) {
+        FeedSource upstream = candidate;
+        if (upstream == null || upstream.link != link) {
+            return null;
+        } else if (frame instanceof FeedFrame.Refer refer) {
+            onFullCandidate(now, upstream, refer.addresses());
+        } else if (frame instanceof FeedFrame.Rejected) {
+            reject(now, upstream, Reason.REJECTED);
+        } else if (frame instanceof FeedFrame.Alive alive) {
+            Reason objection = objectionToCandidate(now, alive);
+            if (objection == null) {
+                follow(now, upstream);
+                return upstream;
+            }
+            reject(now, upstream, objection);
+        }
+        return null;
+    }
+
+    private void onFullCandidate(long now, FeedSource upstream, List<String> others) {
+        if (!others.isEmpty()) {
+            referTo(others);
+        }
+        reject(now, upstream, Reason.REFERRED);
+        if (!referredTo.isEmpty() && ++referrals % REFERRALS_MAX != 0) {
+            failures--;
+            dialAtMillis = now;
+        } else if (++pausesAfterReferrals <= SHORT_PAUSES_MAX) {
+            failures--;
+        }
+    }
+
+    private @Nullable Reason objectionToCandidate(long now, FeedFrame.Alive alive) {
+        Reason objection = state.objection(now, alive);
+        if (objection != null) {
+            return objection;
+        } else if (source != null && state.isAheadOf(alive)) {
+            return Reason.BEHIND;
+        }
+        return FollowedState.isAged(alive) && !acceptsAged(now) ? Reason.AGED : null;
+    }
+
+    /** A node that starts first looks for a source with confirmed values, because this candidate may only be cut off. */
+    private boolean acceptsAged(long now) {
+        acceptsAgedAtMillis = Math.min(acceptsAgedAtMillis, now + FeedTiming.START_MILLIS);
+        return source == null && (state.status() != null || now >= acceptsAgedAtMillis);
+    }
+
+    private void follow(long now, FeedSource upstream) {
+        if (source != null) {
+            close.accept(new FollowEffects.Close(source.link, Reason.REPLACED));
+        }
+        source = upstream;
+        candidate = null;
+        failures = 0;
+        referrals = 0;
+        pausesAfterReferrals = 0;
+        spare = referredTo;
+        referredTo = new ArrayList<>();
+        dialAtMillis = now + random.nextLong(settings.moveMillisMin(), settings.moveMillisMax() + 1);
+    }
+
+    /** The source asks this node to move to one of these addresses. The node stays until a candidate accepts it. */
+    void onReferral(long now, List<String> addresses) {
+        referTo(addresses);
+        dialSoon(now);
+    }
+
+    private void referTo(List<String> addresses) {
+        referredTo = new ArrayList<>(addresses);
+        referredTo.remove(settings.address());
+    }
+
+    private void dialSoon(long now) {
+        dialAtMillis = Math.min(dialAtMillis, now + random.nextLong(FeedTiming.REDIAL_MILLIS));
+    }
+
+    /** Postpones the move to another source. */
+    void stay(long now) {
+        if (source != null && candidate == null) {
+            dialAtMillis = Math.max(dialAtMillis, now + FeedTiming.ACCEPT_MILLIS_MAX);
+        }
+    }
+
+    void onClosed(long now, long link) {
+        if (source != null && source.link == link) {
+            lost(now);
+        } else if (isCandidate(link)) {
+            failed(now);
+        }
+    }
+
+    /** Only failed handshakes lengthen the delay, because thousands of those could overload a member. */
+    void onUnreachable(long now, long link) {
+        if (source != null) {
+            onClosed(now, link);
+        } else if (isCandidate(link)) {
+            candidate = null;
+            dialAtMillis = now + 1 + random.nextLong(FeedTiming.QUICK_REDIAL_MILLIS_MAX);
+        }
+    }
+
+    /** Closes the link to the source, which must exist. */
+    void leave(long now, Reason reason) {
+        close.accept(new FollowEffects.Close(Objects.requireNonNull(source).link, reason));
+        lost(now);
+    }
+
+    private void lost(long now) {
+        source = null;
+        referredTo.addAll(spare);
+        spare = List.of();
+        dialSoon(now);
+        state.onSourceLost();
+    }
+
+    private void reject(long now, FeedSource upstream, Reason reason) {
+        close.accept(new FollowEffects.Close(upstream.link, reason));
+        failed(now);
+        if (reason == Reason.AGED && source == null) {
+            // The members may have a majority soon, and then they expect their followers.
+            dialAtMillis = Math.min(dialAtMillis,
+                    now + FeedTiming.QUICK_REDIAL_MILLIS_MAX + random.nextLong(FeedTiming.QUICK_REDIAL_MILLIS_MAX));
+        }
+    }
+
+    private void failed(long now) {
+        candidate = null;
+        long delayMillisMax = Math.min(settings.redialMillisMax(), FeedTiming.REDIAL_MILLIS << Math.min(failures++, 10));
+        if (state.status() == null) {
+            delayMillisMax = Math.min(delayMillisMax, FeedTiming.QUICK_REDIAL_MILLIS_MAX);
+        }
+        dialAtMillis = now + 1 + random.nextLong(delayMillisMax);
+    }
+}
