@@ -347,7 +347,7 @@ class ArchitectureTest {
         Set<String> kinds = Stream.of(RecordKind.class.getPermittedSubclasses()).map(it -> it.getNestHost().getSimpleName())
                 .collect(Collectors.toSet());
 
-        assertThat(found).filteredOn(it -> !kinds.contains(it)).containsExactly("Plans");
+        assertThat(found).isNotEmpty().isSubsetOf(kinds);
     }
 
     @Test

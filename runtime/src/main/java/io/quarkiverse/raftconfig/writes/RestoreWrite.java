@@ -31,7 +31,7 @@ public final class RestoreWrite extends WriteKind {
         return false;
     }
 
-    /** A damaged plan is no reason to reject a backup: it can be cancelled afterwards. No rule concerns tokens or webhooks. */
+    /** A damaged plan does not fail the restore: it can be cancelled afterwards. Rules apply only to records of properties. */
     @Override
     Write withChanges(Write write, WriteContext context) {
         SecretEncryption encryption = context.encryption();

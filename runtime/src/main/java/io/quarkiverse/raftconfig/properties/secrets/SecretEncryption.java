@@ -128,7 +128,7 @@ public final class SecretEncryption {
                 if (clear == null) {
                     return isDamaged(stored) ? stored.value() : null;
                 }
-                // With the revision in the place of an idempotency key, all nodes make the same text.
+                // The revision is passed as the idempotency key, so that all nodes compute the same ciphertext.
                 return key.encrypt(stored.name(), clear.value(), Long.toString(stored.revision()));
             }
 
@@ -182,7 +182,7 @@ public final class SecretEncryption {
                         + String.join(", ", without) + ". Set it on all nodes, and restart them one by one";
             }
         }
-        // A new member without a key is no reason to store clear text: it can't read the other secrets either.
+        // Keep the key that is in use even if a new member lacks it, because that member can't read the other secrets either.
         return new Choice(keyInUse(state), obstacle, shown.values().stream().anyMatch(Optional::isEmpty));
     }
 
@@ -260,7 +260,7 @@ public final class SecretEncryption {
         if (sent != null) {
             value = keyring.decrypt(sent, stored.value());
         }
-        // The leader reports the plans that it can't make.
+        // Only properties are logged here. The leader reports a plan or a webhook that it can't decrypt.
         if (value == null && RecordKind.isProperty(stored.name()) && missingKeysLogged.add(keyOf(stored.value()))) {
             RaftConfigLog.LOG.secretUnreadable(nodeId, stored.name(), whyUnreadable(stored.value()));
         }

@@ -112,7 +112,7 @@ public sealed class ClientVisibleState permits DecryptedState {
         return revision == revision() ? table() : stored.at(revision);
     }
 
-    /** As {@link #at}, but temporary values have ended: a file with them would make them permanent. */
+    /** As {@link #at}, for an export: see {@link Plans#permanent(long, TreePMap)}. */
     public ConfigTable permanentAt(long revision) {
         return Plans.permanent(revision, stored.history().at(revision, stored.table.byName()));
     }
@@ -306,7 +306,7 @@ public sealed class ClientVisibleState permits DecryptedState {
         return StoredWebhook.isAnyIn(stored);
     }
 
-    /** Those that wait for approval, the newest first. */
+    /** The proposals that wait for approval, the newest first. */
     public List<Proposal> proposals() {
         return Proposal.in(stored);
     }
@@ -345,7 +345,7 @@ public sealed class ClientVisibleState permits DecryptedState {
         return retirements.isEmpty() ? removed : retirements;
     }
 
-    /** Without a proposal for several applications, of which the history has only a part. */
+    /** Leaves out a proposal for several applications if the history has kept only the part of some of them. */
     private List<Proposal> proposalsIn(Revision revision, Function<PropertyChange, @Nullable Property> side) {
         boolean isWhole = !stored.history().mayLackChangesOf(revision.revision());
         return Proposal.in(revision.changes().stream().flatMap(it -> Stream.ofNullable(side.apply(it))).toList()).stream()

@@ -38,7 +38,7 @@ public final class DecryptedState extends ClientVisibleState {
         this.seen = new StateWithTrial(this, null, 0);
     }
 
-    /** What an application sees that tries no values. Always the same object. */
+    /** What the application sees while no trial is in progress. Always the same object. */
     public StateWithTrial seen() {
         return seen;
     }
@@ -57,14 +57,14 @@ public final class DecryptedState extends ClientVisibleState {
                 .distinct().toList();
     }
 
-    /** As {@link #find}, with last values. */
+    /** As {@link #find}, but a property that can't be decrypted has its last readable value. */
     @Nullable
     Property findShown(String name) {
         Unreadable secret = unreadable.isEmpty() ? null : unreadable.get(name);
         return secret == null ? find(name) : secret.last;
     }
 
-    /** All properties, with last values. */
+    /** All properties, as in {@link #findShown}. */
     TreePMap<String, Property> shown() {
         TreePMap<String, Property> all = shown;
         if (all == null) {

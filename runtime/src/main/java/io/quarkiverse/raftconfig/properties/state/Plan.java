@@ -41,16 +41,16 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
  * With {@code -absent} the property did not exist after the change was planned.
  *
  * @param stored the name of the property that has the plan
- * @param value of that property
+ * @param value the stored value
  * @param due when it is made
  * @param until when the earlier value returns after a begin; null for never
- * @param former what only plans of lower feature levels need; null for others
+ * @param former null unless the plan has the form of a lower feature level
  */
 record Plan(String stored, String value, PlannedChange change, PlannedTime due, @Nullable PlannedTime until,
         @Nullable Former former) {
 
-    static final String AT = "%at";
-    static final String UNTIL = "%until";
+    private static final String AT = "%at";
+    private static final String UNTIL = "%until";
     private static final char SIGN = '+';
     private static final char FORMER_SIGN = '-';
 
@@ -94,6 +94,11 @@ record Plan(String stored, String value, PlannedChange change, PlannedTime due, 
         } catch (DateTimeParseException e) {
             return null;
         }
+    }
+
+    /** A quick test: false if {@code state} has no plan. */
+    static boolean mayBeIn(PublishedState state) {
+        return ConfigTable.hasBelow(AT, state.properties()) || ConfigTable.hasBelow(UNTIL, state.properties());
     }
 
     private static boolean isFormer(String name) {

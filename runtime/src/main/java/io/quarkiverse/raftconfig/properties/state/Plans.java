@@ -65,10 +65,10 @@ public final class Plans {
     }
 
     static List<PlannedChange> of(PublishedState state, Set<String> names) {
-        return mayBeIn(state) ? plansOf(state, names::contains).map(Plan::change).toList() : List.of();
+        return Plan.mayBeIn(state) ? plansOf(state, names::contains).map(Plan::change).toList() : List.of();
     }
 
-    /** The property {@code name} and the one that stores its plan, as far as they exist. */
+    /** The property {@code name} and the record of its plan. One that does not exist is left out. */
     public static List<Property> withItsPlan(PublishedState state, String name) {
         Plan plan = plan(state, name);
         return Stream.of(state.find(name), plan == null ? null : state.find(plan.stored())).filter(Objects::nonNull).toList();
@@ -187,7 +187,7 @@ public final class Plans {
         return new ConfigTable(revision, permanent);
     }
 
-    /** {@code changes} without internal names, and without those that a planned end among them takes back. */
+    /** {@code changes} without internal names, and without temporary values: those for which it also has a planned end. */
     public static List<Change> permanent(List<Change> changes) {
         Set<String> temporary = changes.stream().filter(it -> it.value() != null && Plan.isEnd(it.name()))
                 .map(it -> nameOf(it.name())).collect(Collectors.toSet());
@@ -218,8 +218,8 @@ public final class Plans {
     }
 
     /**
-     * What a rollback changes. The plans come back with their properties. A temporary value that has ended meanwhile does not:
-     * the property gets the value that it had afterwards. A begin is not made again. Part of the format.
+     * What a rollback changes. Plans are restored with their properties. If a temporary value has ended meanwhile, the property
+     * gets the value that followed it. A begin is not made again. Part of the format.
      *
      * @param prefix of the properties
      */
@@ -273,12 +273,8 @@ public final class Plans {
     }
 
     private static @Nullable Plan plan(PublishedState state, String name) {
-        return mayBeIn(state) ? plansOf(state, name::equals).min(Comparator.comparing(it -> it.change().at())).orElse(null)
+        return Plan.mayBeIn(state) ? plansOf(state, name::equals).min(Comparator.comparing(it -> it.change().at())).orElse(null)
                 : null;
-    }
-
-    private static boolean mayBeIn(PublishedState state) {
-        return ConfigTable.hasBelow(Plan.AT, state.properties()) || ConfigTable.hasBelow(Plan.UNTIL, state.properties());
     }
 
     private static Stream<Plan> plansOf(PublishedState state, Predicate<String> names) {

@@ -39,8 +39,9 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
  * %proposal-0123456789abcdef-until-10m.shop.discount-percent = 20
  * </pre>
  *
- * A rollback or another write can bring back, change or remove single ones of these properties. Then the seal does not fit any
- * more, and nobody can approve what is left: its author would be another one, or a part would be missing.
+ * A rollback or another write can bring back, change or remove single ones of these properties. Then the seal no longer
+ * matches,
+ * and nobody can approve the rest, because it would have another author or lack a part.
  *
  * @param changes in the order of {@code stored}; null removes a property. Secrets are as in the state that was read
  * @param stored the names of the properties that store it
@@ -185,11 +186,11 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
         return isIntact && changedSince(state).isEmpty();
     }
 
-    /** Those of its {@link #names} that somebody has changed since it was made. */
+    /** Those of its {@link #names} that were changed after it was made. */
     List<String> changedSince(PublishedState state) {
         Set<String> changed = state.history().changedAfter(revision);
         String retired = retires();
-        // A retirement would also remove what its approver has not seen.
+        // A retirement removes all names of the application, so a name that was added later counts too.
         Stream<String> later = retired == null ? Stream.empty()
                 : state.properties().keySet().stream()
                         .filter(name -> Plans.nameOf(name).startsWith(ParsedName.withProfile(retired, "")));
@@ -231,7 +232,7 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
         return named.isPlanStep() ? Cause.CHANGE : named;
     }
 
-    /** Whether {@code caller} has made it. Some identity providers ignore upper case. */
+    /** Whether {@code caller} has made it. Case is ignored, because some identity providers ignore it. */
     public boolean isBy(String caller) {
         return by.equalsIgnoreCase(caller);
     }

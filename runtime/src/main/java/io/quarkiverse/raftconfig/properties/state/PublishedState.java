@@ -18,10 +18,8 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
- * The state after a log entry, as it is stored: secrets may be encrypted, and the properties include the records
- * of each {@link RecordKind}. Clients get a {@link ClientVisibleState} of it. Immutable. An old one only needs memory for what
- * has
- * changed since.
+ * The state after a log entry, as it is stored: secrets may be encrypted, and the properties include the records of each
+ * {@link RecordKind}. Clients get a {@link ClientVisibleState} of it. Immutable. It shares unchanged parts with later states.
  */
 public final class PublishedState {
     static final PublishedState EMPTY = new PublishedState(0, 0, 0, PropertyTable.EMPTY, IdempotencyTable.EMPTY,
@@ -122,8 +120,8 @@ public final class PublishedState {
     }
 
     /**
-     * Whether the history shows that nothing was changed after {@code revision}. A {@link ScopeProjection} may be at a later
-     * one.
+     * Whether the history shows that nothing was changed after {@code revision}. That can hold for an earlier revision than the
+     * state's, because a {@link ScopeProjection} leaves out the changes of other applications.
      */
     public boolean isUnchangedSince(long revision) {
         return history.reaches(revision) && history.firstAfter(revision) == null;
@@ -177,7 +175,7 @@ public final class PublishedState {
                 secretMarks, causes);
     }
 
-    /** The same state in the place of {@code wrong}, or of one from another cluster. */
+    /** The same state, counted as a repair of {@code wrong}, which has diverged or is from another cluster. */
     PublishedState replacing(PublishedState wrong) {
         return new PublishedState(wrong.repairs + 1, lastApplied, timeMillis, table, keys, sessions, history, formerClusters,
                 secretMarks, causes);

@@ -115,7 +115,7 @@ public final class StateDecrypter {
         }
         History history = stored.history();
         List<Revision> read = history.newestFirst().stream().map(this::read).toList();
-        // Other names than before may be left out, so they count as changed.
+        // The names that can't be decrypted may differ from those of the last state, so the set of names counts as changed.
         return stored.reading(properties, stored.revision(), History.EMPTY.followedBy(read, history));
     }
 
