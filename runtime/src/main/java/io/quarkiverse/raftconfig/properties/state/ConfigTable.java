@@ -33,7 +33,8 @@ public record ConfigTable(long revision, NavigableMap<String, Property> properti
 
     /** The {@code stored} records without the internal ones of these {@code kinds}. */
     static TreePMap<String, Property> without(TreePMap<String, Property> stored, Predicate<RecordKind> kinds) {
-        return stored.minusAll(RecordKind.internalIn(stored, kinds).stream().map(Property::name).toList());
+        List<Property> internal = RecordKind.internalIn(stored, kinds);
+        return internal.isEmpty() ? stored : stored.minusAll(internal.stream().map(Property::name).toList());
     }
 
     /** The properties as a persistent map. They are copied only if this table is a part of a state. */
