@@ -37,7 +37,7 @@ record DownReasons(HealthDataSource health, NodeStatus status) {
                             + " s"
                             + (follower.isRejected() ? ", because its address, token or secret is rejected (see the log)" : "")
                             + "; the application has the last known values";
-        } else if (status instanceof MemberStatus member && member.leader() == null) {
+        } else if (status.leadership().leader() == null) {
             return "no leader is known; the application has the last known values";
         }
         return status.caughtUp() ? null : "catching up with the leader; the application has the last known values";

@@ -5,7 +5,6 @@ import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
-import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -32,8 +31,7 @@ final class HealthData {
                 .withData("role", status.role().name())
                 .withData("leader", leader == null ? "" : leader.value())
                 .withData("term", leadership.term())
-                // A follower gets only what is committed, and has no entries that wait to be applied.
-                .withData("commitIndex", status instanceof MemberStatus member ? member.commitIndex() : status.lastApplied())
+                .withData("commitIndex", status.commitIndex())
                 .withData("lastApplied", status.lastApplied())
                 .withData("revision", status.revision())
                 .withData("voters", leadership.voters())

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.runtime;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -9,12 +10,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.inject.Singleton;
 import jakarta.validation.Validator;
 
 import io.quarkiverse.raftconfig.ApplicationView;
+import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
@@ -25,7 +33,6 @@ import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
 import io.quarkiverse.raftconfig.cluster.ask.model.ReplacedValue;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -36,6 +43,7 @@ import io.quarkiverse.raftconfig.runtime.answer.CheckRequestEvaluator;
 import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
 import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.answer.TrialHealthMonitor;
+import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.live.NonReloadableCreationDetector;
 import io.quarkiverse.raftconfig.runtime.live.ReloadEnvironment;
 import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
@@ -62,6 +70,7 @@ import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
+import io.quarkus.arc.InjectableContext;
 import io.quarkus.arc.InstanceHandle;
 import io.smallrye.config.SmallRyeConfig;
 
@@ -99,7 +108,7 @@ record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents de
                 new HeldValues(schema, dependents, readers, hypothetical), outdatedValueFinder, overrideResolver, hypothetical);
     }
 
-    /** None if the application has stopped meanwhile. */
+    /** The validators of other extensions; empty if the application has stopped. */
     private static List<ExtensionConfigValidator> extensions() {
         ArcContainer beans = Arc.container();
         return beans == null ? List.of()
@@ -122,7 +131,7 @@ record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents de
                 configPhase.classes());
         RaftConfigSettings settings = sourcePhase().embedded().settings().mapping();
         Node node = sourcePhase().node();
-        // With these settings the store is known to be shared, also while the other application is down.
+        // These settings show that several applications share the store, even while the others are down.
         boolean isShared = hasName() || settings.followers().settings();
         return new LocalValueChecks(schema, usageAnalyzer, values,
                 new NextStartSimulator(schema, dependents, hypothetical, values, new MappingValidator(() -> validator)),
@@ -226,29 +235,43 @@ record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents de
     /** Called after the last observer of the start. From now on, counts reads, and notes when beans are created. */
     void startHasEnded(Executor workers) {
         SourceReadyPhase sourcePhase = sourcePhase();
-        Node node = sourcePhase.node();
         sourcePhase.attempt().succeeded();
         usageAnalyzer.startHasEnded(task -> NodeEventLoop.unlessStopped(() -> workers.execute(task)));
         CoalescingTask announcement = new CoalescingTask(this::reportConstraints, workers);
         readers.onLateCopy(() -> NodeEventLoop.unlessStopped(announcement::request));
         if (sourcePhase.values().areAll()) {
-            OutdatedValueMonitor monitor = new OutdatedValueMonitor(this, workers);
-            sourcePhase.afterEachChange(monitor::changed);
-            sourcePhase.embedded().onNotifier(() -> monitor.changed(sourcePhase.view().now()));
-            if (node instanceof FollowerNode follower) {
-                monitor.pollFailures(follower);
+            outdatedValueFinder.watchCreations(beans(Arc.container(), outdatedValueFinder.keepingClasses()));
+            sourcePhase.afterEachChange(outdatedValueFinder::changed);
+            sourcePhase.embedded().onNotifier(() -> outdatedValueFinder.changed(sourcePhase.view().now()));
+        }
+        sourcePhase.embedded().role().startHasEnded(this, workers);
+    }
+
+    /**
+     * For each of {@code classes}, whether its beans exist now. Leaves a class out if it has a bean whose scope does not show
+     * that, such as {@code @Dependent}.
+     */
+    private static Map<String, List<BooleanSupplier>> beans(ArcContainer container, Set<String> classes) {
+        Map<String, List<BooleanSupplier>> beans = new HashMap<>();
+        Set<String> unknown = new HashSet<>();
+        for (Bean<?> bean : container.beanManager().getBeans(Object.class, Any.Literal.INSTANCE)) {
+            boolean isShared = bean.getScope() == Singleton.class || bean.getScope() == ApplicationScoped.class
+                    || (bean.getScope() == ConfigScoped.class && ConfigScopeContext.ofApplication().nonReloadable().has(bean));
+            for (Class<?> type = bean.getBeanClass(); type != null; type = type.getSuperclass()) {
+                if (classes.contains(type.getName()) && isShared) {
+                    InjectableContext context = container.getActiveContext(bean.getScope());
+                    beans.computeIfAbsent(type.getName(), it -> new ArrayList<>()).add(() -> context.get(bean) != null);
+                } else if (bean.getScope() != RequestScoped.class && !isShared) {
+                    unknown.add(type.getName());
+                }
             }
-        } else if (node instanceof FollowerNode follower) {
-            // The application sees no changes, so one report is enough.
-            NodeEventLoop.unlessStopped(() -> follower.reportCondition(condition()));
         }
-        if (node.isFollower()) {
-            NodeEventLoop.unlessStopped(() -> workers.execute(this::warmUpChecks));
-        }
+        beans.keySet().removeAll(unknown);
+        return beans;
     }
 
     /** The first check creates the validator and loads many classes, which can take longer than a member waits. */
-    private void warmUpChecks() {
+    void warmUpChecks() {
         List<Change> removals = Stream
                 .<Predicate<PropertyDeclaration>> of(PropertyDeclaration::mapped, it -> it.has(DeclarationTrait.SETTING))
                 .flatMap(kind -> sourcePhase().schema().declarations().stream().filter(kind).limit(1))
@@ -258,7 +281,7 @@ record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents de
             evaluator.resultsAfterWrite();
             evaluator.problemsOfNextStart(sourcePhase().embedded().decryptedState(), List.of());
         } catch (RuntimeException e) {
-            // A command may have ended already.
+            // An application in command mode may have ended already.
             RaftConfigLog.LOG.debugf("The checks were not warmed up: %s", e.getClass().getName());
         }
     }

@@ -56,7 +56,7 @@ record ConfigReadyPhase(SourceReadyPhase sourcePhase, SmallRyeConfig config, Cla
         });
         var unused = components.update(state.get());
         SettingWarnings missed = new SettingWarnings(sourcePhase.embedded(), name(sourcePhase, config), profiles);
-        // Logs them at the start.
+        // Logs the warnings at the start.
         missed.find();
         return new ConfigReadyPhase(sourcePhase, config, classes, liveValues, components, missed);
     }
@@ -122,9 +122,7 @@ record ConfigReadyPhase(SourceReadyPhase sourcePhase, SmallRyeConfig config, Cla
             throw new ConfigurationException(setting.getName() + " is set in " + setting.getConfigSourceName()
                     + ", which is read after the node has started, so it has no effect. Set it as a system property, as an "
                     + "environment variable, in .env or in application.properties."
-                    + (directory == null || node.node().isFollower() ? ""
-                            : " If this was the first start, empty " + directory.toAbsolutePath()
-                                    + " before the next one: the node may have founded a cluster without this setting."),
+                    + (directory == null ? "" : node.role().adviceAfterLateSetting(directory)),
                     Set.of(setting.getName()));
         }
     }

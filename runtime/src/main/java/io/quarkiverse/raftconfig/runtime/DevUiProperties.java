@@ -32,6 +32,7 @@ public class DevUiProperties {
 
     private final EmbeddedNode embedded = RaftConfigHolder.running();
     private final List<String> profiles = embedded.application().build().profiles();
+    private final boolean isFollower = embedded.node().isFollower();
     private final ConfigStore store;
     private final UsageReporter usageReporter;
     private final DeclaredValueValidator values;
@@ -66,7 +67,6 @@ public class DevUiProperties {
 
     /** The declared and the stored properties, by name. A follower leaves out those of other applications and profiles. */
     public Listing list() {
-        boolean isFollower = embedded.node().isFollower();
         ClientVisibleState state = embedded.node().state().visible();
         Stream<String> stored = state.table().properties().keySet().stream().map(ParsedName::of)
                 .filter(it -> !isFollower || it.isReadWith(profiles))
@@ -85,7 +85,7 @@ public class DevUiProperties {
 
     private Outcome write(Runnable write) {
         // The store may accept writes of this follower, and they would reach all instances of the application.
-        if (embedded.node().isFollower()) {
+        if (isFollower) {
             return new Outcome(false, "This application follows a store. Change the value in the console of that store.");
         }
         try {

@@ -9,10 +9,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
@@ -33,6 +31,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private final Runnable release;
     private final VertxLoop loop;
     private final NodeThreads threads;
+    private final NodeRole role;
     private final Node node;
     private final SecretEncryption encryption;
     private final LoopMonitor monitor;
@@ -47,13 +46,14 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private volatile boolean settled;
 
     /** @param release makes the data directory free when the node has stopped */
-    EmbeddedNode(ValidatedSettings settings, Runnable release, VertxLoop loop, NodeThreads threads, Node node,
+    EmbeddedNode(ValidatedSettings settings, Runnable release, VertxLoop loop, NodeThreads threads, NodeRole role,
             SecretEncryption encryption, WorkTimeMetrics times, @Nullable FileCredentials certificates) {
         this.settings = settings;
         this.release = release;
         this.loop = loop;
         this.threads = threads;
-        this.node = node;
+        this.role = role;
+        this.node = role.node();
         this.encryption = encryption;
         this.times = times;
         this.certificates = certificates;
@@ -62,7 +62,10 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
         node.caughtUp().thenRun(() -> settled = true);
     }
 
-    /** A member or a follower. */
+    NodeRole role() {
+        return role;
+    }
+
     Node node() {
         return node;
     }
@@ -161,11 +164,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     void applicationStops(Runnable goOn) {
         stopping = true;
         startReporter.applicationStops();
-        if (node instanceof MemberNode member) {
-            member.delayStop(settings.mapping().shutdown().majorityTimeout().toMillis()).thenRun(goOn);
-        } else {
-            goOn.run();
-        }
+        role.delayStop(settings.mapping().shutdown().majorityTimeout().toMillis(), goOn);
     }
 
     /** @param client whose watches and trials end when the application stops */
@@ -222,7 +221,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
 
     @Override
     public boolean hasSettled() {
-        if (node instanceof FollowerNode follower && follower.hasWaitedEnough()) {
+        if (role.hasWaitedEnough()) {
             settled = true;
         }
         return settled;
@@ -249,7 +248,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
      */
     @Override
     public void close() {
-        // An earlier interrupt is restored at the end. Now it would leave the directory locked until this process ends.
+        // Clear the interrupt flag until the end: an interrupted stop would leave the directory locked.
         boolean interrupted = Thread.interrupted();
         stopping = true;
         endWatchesAndTrials();

@@ -74,7 +74,8 @@ record FollowerStart(ValidatedSettings settings, NodeId self, NodeThreads thread
         node.start(directory == null ? null : kept(directory), settings.follow(), serves ? ownHost() : null, random);
 
         return new StartedNode<>(node,
-                new EmbeddedNode(settings, () -> release(self, directory), loop, threads, node, encryption, times, null));
+                new EmbeddedNode(settings, () -> release(self, directory), loop, threads, new FollowerRole(node), encryption,
+                        times, null));
     }
 
     private String scopeText() {

@@ -45,7 +45,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
 
     void register() {
         status("leader.known", "1 if this node knows a leader or, on a follower, if a member confirms its values; else 0",
-                status -> flag(status instanceof MemberStatus member ? member.leader() != null : status.caughtUp()));
+                status -> flag(onMember(member -> member.status().leader() != null, status.caughtUp())));
         status("leading", "1 on the leader, else 0", status -> flag(status.role() == Role.LEADER));
         listenToNode();
         ofMember("term", "The term of the algorithm, which rises with each election", MemberStatus::term);
@@ -53,7 +53,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
         ofMember("voters.reachable", "The voters that are connected to this node, itself included",
                 MemberStatus::reachableVoters);
         status("commit.index", "The last log entry that this node knows to be committed",
-                status -> status instanceof MemberStatus member ? member.commitIndex() : status.lastApplied());
+                NodeStatus::commitIndex);
         status("applied.index", "The last log entry that this node has applied", NodeStatus::lastApplied);
         status("caught.up", "1 if this node has the current values, else 0", status -> flag(status.caughtUp()));
         ofMember("degraded", "1 if this node rejects writes or has stopped participating, else 0",
@@ -100,11 +100,11 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
             builder("application.limit", "The most that the properties of one application may take").unit(BYTES)
                     .buildGauge(limits::applicationBytes);
         }
-        if (!node.node().isFollower()) {
-            ApplicationSizeMetrics applications = new ApplicationSizeMetrics(node.node(), factory);
-            node.node().addListener(applications);
+        node.role().ifMember(member -> {
+            ApplicationSizeMetrics applications = new ApplicationSizeMetrics(member, factory);
+            member.addListener(applications);
             applications.update();
-        }
+        });
         builder("log.size", "The size of the log").unit(BYTES).buildGauge(ofMember(MemberStatus::logBytes));
         builder("log.limit", "The size of the log at which writes are rejected").unit(BYTES).buildGauge(() -> logBytesMax);
         gauge("watches", "The open watches", node::openWatches);
@@ -118,7 +118,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
 
             @Override
             public void leaderChanged(@Nullable NodeId leader, long term) {
-                // Not if this node only had lost contact.
+                // The same leader is reported again after a lost connection. That is no change.
                 if (leader != null && term > lastTerm) {
                     lastTerm = term;
                     changes.incrementAndGet();
@@ -155,7 +155,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
     /** The first time that a peer answers, its other metric is registered too. */
     private MetricsFactory.TimeRecorder roundTrip(NodeId peer) {
         builder("peer.lag", "On the leader, the log entries that a peer is not known to have").tag("peer", peer.value())
-                .buildGauge(() -> node.status() instanceof MemberStatus member ? lag(member, peer) : Double.NaN);
+                .buildGauge(() -> onMember(member -> lag(member.status(), peer), Double.NaN));
         return builder("peer.round.trip", "The time until a peer answers a ping").tag("peer", peer.value()).buildTimer();
     }
 
@@ -173,7 +173,7 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
     }
 
     private boolean isPeer(String nodeId) {
-        return node.status() instanceof MemberStatus member && member.peers().containsKey(new NodeId(nodeId));
+        return onMember(member -> member.status().peers().containsKey(new NodeId(nodeId)), false);
     }
 
     private static double lag(MemberStatus status, NodeId peer) {
@@ -199,13 +199,16 @@ record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, Metric
 
     /** Both roles have the same metrics. What only a member has is 0 on a follower. */
     private Supplier<Number> ofMember(Function<MemberStatus, Number> value) {
-        return () -> node.status() instanceof MemberStatus member ? value.apply(member) : 0;
+        return () -> onMember(member -> value.apply(member.status()), 0);
+    }
+
+    private <T> T onMember(Function<MemberNode, T> value, T onFollower) {
+        return node.node() instanceof MemberNode member ? value.apply(member) : onFollower;
     }
 
     private int failedStarts() {
-        return node.node() instanceof MemberNode member
-                ? member.applications().starts().failures().stream().mapToInt(it -> it.failures().size()).sum()
-                : 0;
+        return onMember(
+                member -> member.applications().starts().failures().stream().mapToInt(it -> it.failures().size()).sum(), 0);
     }
 
     private long ageMillis() {

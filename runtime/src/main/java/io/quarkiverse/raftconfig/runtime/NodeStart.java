@@ -31,7 +31,6 @@ import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.node.PeersNotAllowedException;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
@@ -225,8 +224,8 @@ final class NodeStart {
                 new SecureRandom());
         FileCredentials certificates = FileCredentials.in(credentials);
         SecretEncryption encryption = new SecretEncryption(name.value(), keyring, names, () -> shown(keys, raft.status()));
-        EmbeddedNode node = new EmbeddedNode(settings, directory::release, loop, threads, raft, encryption, times,
-                certificates);
+        EmbeddedNode node = new EmbeddedNode(settings, directory::release, loop, threads, new MemberRole(raft), encryption,
+                times, certificates);
         cleanup.replaceAllBy(node::close);
         if (certificates != null) {
             new CertificateReloader(name.value(), certificates, loop, threads.executors().files(),
@@ -366,7 +365,7 @@ final class NodeStart {
     /** Waits for newer values if the application needs them, and records that its start begins. */
     private void prepareApplicationStart(EmbeddedNode node) {
         String values = settings.mapping().startup().values();
-        // Whether the application starts without the current values says nothing about them.
+        // A start without the current values does not show whether these values work, so it is not recorded.
         boolean isRecorded = settings.launchMode() == LaunchMode.NORMAL && StartupValues.areAll(values);
         LastStartOutcome last = LastStartOutcome.in(isRecorded ? settings.dataDir() : null);
         if (last.failed()) {
@@ -388,7 +387,7 @@ final class NodeStart {
         if (!node.status().hasState() && follower.isRejected()) {
             throw wrong("follow",
                     "The start failed, because the address is wrong, or the credentials of this node were rejected. "
-                            + waiting(node.status(), "its first values"));
+                            + waiting(node, "its first values"));
         }
     }
 
@@ -407,12 +406,12 @@ final class NodeStart {
                 "the current values, for at most " + millis + " ms, because " + why, Long.MAX_VALUE);
     }
 
-    /** @param what the node waits for if it has a state */
+    /** @param what describes {@code stage}, for messages; a node without a state reports its own reason instead */
     private void awaitOrStop(EmbeddedNode node, CompletionStage<Void> stage, String what, long timeoutMillis) {
         CompletableFuture<Void> awaited = stage.toCompletableFuture().copy();
         // Quarkus stops a process only after its start has finished, so a waiting start is ended here.
         Thread stopping = new Thread(() -> awaited.completeExceptionally(new CancellationException(
-                "The process was stopped during the start. " + waiting(node.status(), what))), "raft-config-stop-start");
+                "The process was stopped during the start. " + waiting(node, what))), "raft-config-stop-start");
         Runtime.getRuntime().addShutdownHook(stopping);
         try {
             await(node, awaited, what, timeoutMillis);
@@ -433,14 +432,14 @@ final class NodeStart {
             long leftMillis = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
             if (leftMillis <= 0) {
                 throw wrong("startup.timeout", "The start failed after " + timeoutMillis + " ms ("
-                        + key("startup.timeout") + "). " + waiting(node.status(), what)
-                        + advice(node.status()));
+                        + key("startup.timeout") + "). " + waiting(node, what)
+                        + node.role().adviceAfterTimeout(settings.mapping()));
             }
             try {
                 awaited.get(Math.min(waitMillis, leftMillis), TimeUnit.MILLISECONDS);
                 return;
             } catch (TimeoutException e) {
-                logWait(waiting(node.status(), what));
+                logWait(waiting(node, what));
                 waitMillis = REPEAT_MILLIS;
             } catch (CancellationException e) {
                 throw failure(e);
@@ -451,20 +450,6 @@ final class NodeStart {
                 throw new IllegalStateException("the start was interrupted while the node was waiting", e);
             }
         }
-    }
-
-    /** What to do if the start has timed out. */
-    private String advice(NodeStatus status) {
-        if (!(status instanceof FollowerStatus follower)) {
-            return " Start the nodes that are not connected, check the logs of the others, or set a longer timeout.";
-        } else if (follower.isRejected()) {
-            String credentials = settings.mapping().followToken().isPresent() ? key("follow-token") : "the credentials";
-            return " Check " + key("follow") + " and " + credentials + ".";
-        }
-        return " Check that the store runs, and that " + key("follow")
-                + " has its address. To start while the store is down, set "
-                + key("data-dir") + " for the last known values, or " + key("startup.mode")
-                + "=best-effort for the deployed ones.";
     }
 
     private static RuntimeException failure(@Nullable Throwable cause) {
@@ -484,23 +469,14 @@ final class NodeStart {
         return isExplained ? null : cause;
     }
 
-    private String waiting(NodeStatus status, String what) {
+    private String waiting(EmbeddedNode node, String what) {
+        NodeStatus status = node.status();
         Path path = settings.dataDir();
         return ("Node " + name(status) + " waits for " + Objects.requireNonNullElse(status.waitingFor(), what) + ". "
-                + peers(status, true, "Connected: ")
-                + peers(status, false, "Not connected: ")
+                + node.role().describeConnections(settings.members().keySet())
                 + (settings.follow().isEmpty() ? "" : key("follow") + ": " + String.join(", ", settings.follow()) + ". ")
                 // Shows if the node was started in the wrong directory, and so without its data.
                 + (path == null ? "" : "Data directory: " + path.toAbsolutePath() + ".")).strip();
-    }
-
-    private String peers(NodeStatus status, boolean connected, String title) {
-        Set<NodeId> peers = status instanceof MemberStatus member ? member.connected().keySet() : Set.of();
-        String names = settings.members().keySet().stream()
-                .filter(id -> !id.equals(status.identity().nodeId()))
-                .filter(id -> connected == peers.contains(id))
-                .map(NodeId::value).collect(Collectors.joining(", "));
-        return names.isEmpty() ? "" : title + names + ". ";
     }
 
     /**

@@ -1,8 +1,9 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
@@ -18,6 +19,7 @@ import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.writes.DuePlans;
+import io.quarkiverse.raftconfig.writes.Writer;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.StartupEvent;
@@ -33,16 +35,16 @@ public class PlannedChangeLifecycle {
     }
 
     void begin(@Observes StartupEvent started) {
-        EmbeddedNode node = RaftConfigHolder.runningOrNull();
-        if (node == null || !(node.node() instanceof MemberNode member)) {
-            return;
-        }
-        ExecutorService workers = Arc.container().getExecutorService();
-        // The status changes a moment after the event.
+        RaftConfigHolder.ifMember(member -> start(RaftConfigHolder.running(), member, () -> client.get().writer(),
+                Arc.container().getExecutorService()));
+    }
+
+    static void start(EmbeddedNode node, MemberNode member, Supplier<Writer> writer, Executor workers) {
+        // Taken from the event about a new leader, because the status changes a moment later.
         AtomicReference<@Nullable Boolean> leads = new AtomicReference<>();
         DuePlans due = new DuePlans(member::state, () -> !node.stopping()
                 && Objects.requireNonNullElseGet(leads.get(), () -> member.status().role() == Role.LEADER),
-                () -> client.get().writer(), node.encryption(), member::clocks, member::stops,
+                writer, node.encryption(), member::clocks, member::stops,
                 (delay, task) -> node.later(delay, () -> NodeEventLoop.unlessStopped(() -> workers.execute(task))));
         member.addListener(new NodeListener() {
             @Override

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
@@ -57,6 +58,11 @@ public final class RaftConfigHolder {
         if (node != null) {
             step.accept(node);
         }
+    }
+
+    /** Starts a job that only members have. Does nothing on a follower, or if no node runs. */
+    public static void ifMember(Consumer<MemberNode> job) {
+        ifRunning(node -> node.role().ifMember(job));
     }
 
     /** False while an AppCDS archive is created. */

@@ -78,7 +78,7 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         // Before any extension connects with a wrong password.
         UnreadableSecrets secrets = new UnreadableSecrets(sourcePhase, settings.profiles(context.getProfiles()),
                 context::getValue, context::iterateNames);
-        secrets.requireNoneOnFollower();
+        node.role().checkAtStart(secrets);
         secrets.requireDeclaredTypes(new SecretTypeCheck(schema, builder, Thread.currentThread().getContextClassLoader()));
         node.enter(sourcePhase);
         RaftConfigSource source = sourcePhase.source();

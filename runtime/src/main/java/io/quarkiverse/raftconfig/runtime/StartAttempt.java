@@ -41,13 +41,7 @@ final class StartAttempt {
             StartFailureSuspects suspects = StartFailureSuspects.of(read.committed(),
                     name -> isRead.test(name) && !node.nameRules().isProtected(name),
                     node.lastStart().revision());
-            RaftConfigLog.LOG.applicationFailed(node.id(), suspects.changes(), remedy(suspects));
+            RaftConfigLog.LOG.applicationFailed(node.id(), suspects.changes(), node.role().adviceAfterFailedStart(suspects));
         }
-    }
-
-    private String remedy(StartFailureSuspects suspects) {
-        return node.node().isFollower() ? "correct it in the store. \"raft-config status\" shows how to roll back"
-                : "correct it through the HTTP API of another replica. If no majority runs, first start a majority with "
-                        + "QUARKUS_RAFT_CONFIG_STARTUP_VALUES=" + suspects.valuesBefore();
     }
 }

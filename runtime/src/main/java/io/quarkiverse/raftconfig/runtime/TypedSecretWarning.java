@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ask.KnownApplications;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -20,15 +19,15 @@ import io.quarkiverse.raftconfig.runtime.schema.Schema;
  */
 final class TypedSecretWarning implements NodeListener {
 
-    /** Until then, members with the same build have announced it. */
+    /** Members that have not announced their build yet would count as other builds, so the first check waits for them. */
     private static final Duration FIRST_CHECK = Duration.ofSeconds(10);
 
-    private final Node node;
+    private final KnownApplications applications;
     private final List<String> names;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    private TypedSecretWarning(Node node, List<String> names) {
-        this.node = node;
+    private TypedSecretWarning(KnownApplications applications, List<String> names) {
+        this.applications = applications;
         this.names = names;
     }
 
@@ -36,11 +35,17 @@ final class TypedSecretWarning implements NodeListener {
         List<String> names = schema.declarations().stream().filter(it -> it.has(DeclarationTrait.SECRET))
                 .map(PropertyDeclaration::name).distinct()
                 .filter(it -> !embedded.nameRules().isSecretByName(it)).toList();
-        if (!names.isEmpty()) {
-            TypedSecretWarning secrets = new TypedSecretWarning(embedded.node(), names);
-            embedded.later(embedded.node().isFollower() ? Duration.ZERO : FIRST_CHECK, () -> {
-                secrets.check();
-                embedded.node().addListener(secrets);
+        if (names.isEmpty()) {
+            return;
+        }
+        TypedSecretWarning warning = new TypedSecretWarning(embedded.node().knownApplications(), names);
+        if (embedded.node().isFollower()) {
+            // A follower does not know the other builds, so it assumes that there are some.
+            embedded.later(Duration.ZERO, warning::warn);
+        } else {
+            embedded.later(FIRST_CHECK, () -> {
+                warning.check();
+                embedded.node().addListener(warning);
             });
         }
     }
@@ -51,13 +56,12 @@ final class TypedSecretWarning implements NodeListener {
     }
 
     private void check() {
-        if (!warned.get() && mayMeetOtherBuilds() && warned.compareAndSet(false, true)) {
-            RaftConfigLog.LOG.secretByTypeOnly(PropertyName.shortened(names, name -> name));
+        if (!warned.get() && applications.hasOtherBuilds() && warned.compareAndSet(false, true)) {
+            warn();
         }
     }
 
-    /** A follower does not know the other builds, so it assumes that there are some. */
-    private boolean mayMeetOtherBuilds() {
-        return !(node instanceof MemberNode member) || member.applications().hasOtherBuilds();
+    private void warn() {
+        RaftConfigLog.LOG.secretByTypeOnly(PropertyName.shortened(names, name -> name));
     }
 }

@@ -66,14 +66,10 @@ final class UnreadableSecrets implements LiveComponent {
         this.pinned = revision == 0 ? List.of() : phase.node().state().asOf(revision).properties().values();
     }
 
-    /**
-     * A member starts anyway, because only running members can store a lost secret again.
-     *
-     * @throws ConfigurationException if this is a follower, and there is such a value
-     */
-    void requireNoneOnFollower() {
+    /** @throws ConfigurationException if the application reads a value that this node can't decrypt */
+    void requireNone() {
         SortedMap<String, String> reasons = reasons(phase.values().state().get());
-        if (!reasons.isEmpty() && phase.node().isFollower()) {
+        if (!reasons.isEmpty()) {
             throw new ConfigurationException("The application does not start, because it would use other values in place of "
                     + "these stored secrets: " + PropertyName.shortened(reasons.keySet(), name -> name) + ". The first one "
                     + reasons.get(reasons.firstKey()) + ".", Set.of(RaftConfigSettings.key("secrets.key")));

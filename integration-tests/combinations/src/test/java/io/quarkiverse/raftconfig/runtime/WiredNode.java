@@ -38,6 +38,7 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.ReleasedData;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.node.feed.MemberFeed;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
@@ -298,7 +299,7 @@ public final class WiredNode {
     /** What a bean gets that injects it. The producer finds its node in a static field, and needs no settings or threads. */
     @SuppressWarnings("NullAway")
     public ConfigSnapshot injectedSnapshot() {
-        RaftConfigHolder.set(new EmbeddedNode(null, null, null, null, node, encryption, null, null));
+        RaftConfigHolder.set(new EmbeddedNode(null, null, null, null, node instanceof MemberNode member ? new MemberRole(member) : new FollowerRole((FollowerNode) node), encryption, null, null));
         try {
             return new RaftConfigProducers().snapshot();
         } finally {

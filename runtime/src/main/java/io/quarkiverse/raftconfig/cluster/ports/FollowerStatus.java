@@ -22,6 +22,12 @@ public record FollowerStatus(NodeIdentity identity, Leadership leadership, long 
         return Role.OBSERVER;
     }
 
+    /** A follower gets only what is committed, and has no entries that wait to be applied. */
+    @Override
+    public long commitIndex() {
+        return lastApplied;
+    }
+
     /** The level is part of the membership, which members don't send to followers. */
     @Override
     public int featureLevel() {

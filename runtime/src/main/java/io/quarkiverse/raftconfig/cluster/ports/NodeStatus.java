@@ -15,6 +15,9 @@ public sealed interface NodeStatus permits MemberStatus, FollowerStatus {
     /** On a follower, that of its source: {@link Leadership#UNKNOWN} without one, or while it has not {@link #caughtUp}. */
     Leadership leadership();
 
+    /** The last log entry that this node knows to be committed. */
+    long commitIndex();
+
     /** The last log entry that the state includes. */
     long lastApplied();
 

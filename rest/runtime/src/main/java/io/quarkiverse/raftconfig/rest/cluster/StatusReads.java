@@ -99,7 +99,7 @@ public final class StatusReads {
                 .put("role", status.role().name())
                 .put("term", 0)
                 .putNull("leader")
-                .put("commitIndex", status.lastApplied())
+                .put("commitIndex", status.commitIndex())
                 .put("lastApplied", status.lastApplied())
                 .put("lastLogIndex", status.lastApplied())
                 .put("snapshotIndex", 0)
@@ -153,7 +153,6 @@ public final class StatusReads {
         NodeId leader = status.leader();
         view.put("term", status.term())
                 .put("leader", leader == null ? null : leader.value())
-                .put("commitIndex", status.commitIndex())
                 .put("lastLogIndex", status.lastLogIndex())
                 .put("snapshotIndex", status.snapshotIndex())
                 .put("reachableVoters", status.reachableVoters())

@@ -4,8 +4,6 @@ import java.util.Set;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.rest.ApiResource;
 import io.quarkiverse.raftconfig.rest.ConsoleHandler;
@@ -61,11 +59,9 @@ public class RestRecorder {
 
     /** Lets other nodes ask for what only the application on this node knows. */
     public void answerPeers() {
-        if (RaftConfigHolder.isRunning() && Arc.container().instance(Node.class).get() instanceof MemberNode member) {
-            member.answerPeers(question -> Uni.createFrom()
-                    .deferred(() -> Arc.container().instance(ApiResource.class).get().answer(question))
-                    .runSubscriptionOn(Infrastructure.getDefaultWorkerPool()).subscribeAsCompletionStage());
-        }
+        RaftConfigHolder.ifMember(member -> member.answerPeers(question -> Uni.createFrom()
+                .deferred(() -> Arc.container().instance(ApiResource.class).get().answer(question))
+                .runSubscriptionOn(Infrastructure.getDefaultWorkerPool()).subscribeAsCompletionStage()));
     }
 
     /** Called if the API does not authenticate its callers: nobody could tell two people from one. */

@@ -60,10 +60,10 @@ public class WebhookLifecycle {
         }
     }
 
-    void start(@Observes StartupEvent started, Instance<Node> node, Instance<WebhookOperations> operations) {
-        if (RaftConfigHolder.isRunning() && !node.get().isFollower()) {
+    void start(@Observes StartupEvent started, Instance<WebhookOperations> operations) {
+        RaftConfigHolder.ifMember(member -> {
             var unused = operations.get();
-        }
+        });
     }
 
     void stop(@Observes ShutdownEvent stopping) {

@@ -13,9 +13,7 @@ import jakarta.inject.Singleton;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.rest.webhooks.Webhook;
-import io.quarkiverse.raftconfig.rest.webhooks.WebhookDispatcher;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookOperations;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
 import io.quarkus.runtime.StartupEvent;
@@ -29,15 +27,13 @@ public class WebhookMetrics {
     /** Only the thread of the dispatcher uses it. */
     private Map<Tags, Boolean> registered = Map.of();
 
-    void start(@Observes StartupEvent started, Instance<Node> node, Instance<WebhookOperations> operations) {
-        WebhookDispatcher dispatcher = RaftConfigHolder.isRunning() && !node.get().isFollower() ? operations.get().dispatcher()
-                : null;
-        if (dispatcher != null) {
+    void start(@Observes StartupEvent started, Instance<WebhookOperations> operations) {
+        RaftConfigHolder.ifMember(member -> {
             MultiGauge gauge = MultiGauge.builder("raft.config.webhook.failing")
                     .description("Whether the last event of a webhook has failed, or the webhook is paused")
                     .register(Metrics.globalRegistry);
-            dispatcher.reportFailuresTo(failing -> update(gauge, failing));
-        }
+            Objects.requireNonNull(operations.get().dispatcher()).reportFailuresTo(failing -> update(gauge, failing));
+        });
     }
 
     private void update(MultiGauge gauge, Map<Webhook, Boolean> failing) {
