@@ -57,6 +57,12 @@
                     <type>test-jar</type>
                     <scope>test</scope>
                 </dependency>
+                <!-- A mapping outside of a Quarkus build writes its own class. -->
+                <dependency>
+                    <groupId>org.ow2.asm</groupId>
+                    <artifactId>asm</artifactId>
+                    <scope>test</scope>
+                </dependency>
             </dependencies>
         </profile>
     </profiles>

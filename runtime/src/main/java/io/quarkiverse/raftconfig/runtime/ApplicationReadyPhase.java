@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import jakarta.enterprise.context.ApplicationScoped;
@@ -21,9 +22,12 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.inject.Singleton;
 import jakarta.validation.Validator;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.ApplicationView;
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
@@ -57,6 +61,7 @@ import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
@@ -67,7 +72,9 @@ import io.quarkiverse.raftconfig.runtime.uses.PropertyReaderFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.InjectableContext;
@@ -191,12 +198,11 @@ record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents de
                 .withWarnings(configPhase.settingWarnings().find());
     }
 
-    private CheckRequestEvaluator evaluatorOf(CheckRequest checkRequest) {
+    private CheckRequestEvaluator evaluatorOf(CheckRequest checkRequest, LocalValueChecks checks) {
         List<String> live = configPhase.config().getConfigMapping(RaftConfigBuildTimeConfig.class).live().orElse(Set.of())
                 .stream().sorted().map(it -> it.name().toLowerCase(Locale.ROOT).replace('_', '-')).toList();
-        return new CheckRequestEvaluator(checkRequest, Arc.container().instance(LocalValueChecks.class).get(), usageReporter(),
-                configPhase.profiles(), hasName(), sourcePhase().embedded().settings().mapping().console().otherValues(),
-                live);
+        return new CheckRequestEvaluator(checkRequest, checks, usageReporter(), configPhase.profiles(), hasName(),
+                sourcePhase().embedded().settings().mapping().console().otherValues(), live);
     }
 
     /** What live beans and settings need. */
@@ -205,22 +211,34 @@ record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents de
                 sourcePhase().schema(), sourcePhase().reads(), readers, held, configPhase.classes());
     }
 
+    /** The client behind the Java API and the HTTP API. Its watches and trials end when the application stops. */
+    ConfigClient client(LocalValueChecks checks, CallingThread thread) {
+        EmbeddedNode embedded = sourcePhase().embedded();
+        ValidatedSettings settings = embedded.settings();
+        WriteValidator validator = new WriteValidator(settings.writeLimits(), checks, embedded.encryption());
+        ConfigClient client = new ConfigClient(embedded.node(), validator, thread, settings.mapping().limits().watches(),
+                components());
+        embedded.usedBy(client);
+        return client;
+    }
+
+    /** @param monitor checks the health of the application during a trial; null if it gets no new values */
+    LocalApplication localApplication(Supplier<LocalValueChecks> checks, Executor workers,
+            @Nullable TrialHealthMonitor monitor) {
+        EmbeddedNode embedded = sourcePhase().embedded();
+        return new LocalApplication(build(), embedded.node(), embedded.encryption(), components(),
+                checkRequest -> evaluatorOf(checkRequest, checks.get()), this::condition,
+                new LocalApplication.Trials(usageAnalyzer, sourcePhase().view()::tries, monitor), workers, embedded::later);
+    }
+
     /** From now on, other nodes can ask whether the application can use new values. */
-    void answerOtherNodes() {
+    void answerOtherNodes(QueryableApplication application) {
         SourceReadyPhase sourcePhase = sourcePhase();
         EmbeddedNode embedded = sourcePhase.embedded();
-        Node node = embedded.node();
-        Executor workers = task -> Arc.container().instance(CallingThread.class).get().others().execute(task);
-        LocalApplication.Trials trials = new LocalApplication.Trials(usageAnalyzer, sourcePhase.view()::tries,
-                sourcePhase.values().areAll() ? TrialHealthMonitor.ofApplication(configPhase.liveValues(), node.limits())
-                        : null);
-        LocalApplication application = new LocalApplication(build(), node, embedded.encryption(), components(),
-                this::evaluatorOf,
-                this::condition, trials, workers, embedded::later);
         sourcePhase.source().hideTrialsFrom(new NonReloadableCreationDetector()::isOnThisThread);
         embedded.onNotifier(() -> {
             reportConstraints();
-            node.runs(application);
+            embedded.node().runs(application);
             NodeEventLoop.unlessStopped(() -> TypedSecretWarning.watch(embedded, sourcePhase.schema()));
         });
     }
@@ -277,7 +295,8 @@ record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents de
                 .flatMap(kind -> sourcePhase().schema().declarations().stream().filter(kind).limit(1))
                 .map(it -> new Change(Schema.withoutWildcards(it.name()), null, Expectation.none())).toList();
         try {
-            CheckRequestEvaluator evaluator = evaluatorOf(CheckRequest.of(CheckRequest.Topic.NEXT_START, 0, removals));
+            CheckRequestEvaluator evaluator = evaluatorOf(CheckRequest.of(CheckRequest.Topic.NEXT_START, 0, removals),
+                    Arc.container().instance(LocalValueChecks.class).get());
             evaluator.resultsAfterWrite();
             evaluator.problemsOfNextStart(sourcePhase().embedded().decryptedState(), List.of());
         } catch (RuntimeException e) {

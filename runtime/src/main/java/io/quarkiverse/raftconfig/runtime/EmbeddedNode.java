@@ -10,11 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
-import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
 import io.quarkiverse.raftconfig.health.HealthDataSource;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
@@ -28,9 +26,7 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 /** The node that runs inside this application, with its threads, data directory and port. Thread-safe. */
 public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private final ValidatedSettings settings;
-    private final Runnable release;
-    private final VertxLoop loop;
-    private final NodeThreads threads;
+    private final NodeResources resources;
     private final NodeRole role;
     private final Node node;
     private final SecretEncryption encryption;
@@ -45,19 +41,16 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private volatile boolean stopping;
     private volatile boolean settled;
 
-    /** @param release makes the data directory free when the node has stopped */
-    EmbeddedNode(ValidatedSettings settings, Runnable release, VertxLoop loop, NodeThreads threads, NodeRole role,
-            SecretEncryption encryption, WorkTimeMetrics times, @Nullable FileCredentials certificates) {
+    EmbeddedNode(ValidatedSettings settings, NodeResources resources, NodeRole role, SecretEncryption encryption,
+            WorkTimeMetrics times, @Nullable FileCredentials certificates) {
         this.settings = settings;
-        this.release = release;
-        this.loop = loop;
-        this.threads = threads;
+        this.resources = resources;
         this.role = role;
         this.node = role.node();
         this.encryption = encryption;
         this.times = times;
         this.certificates = certificates;
-        this.monitor = new LoopMonitor(loop);
+        this.monitor = new LoopMonitor(resources.loop());
         this.startReporter = new StartReporter(this);
         node.caughtUp().thenRun(() -> settled = true);
     }
@@ -147,12 +140,12 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
 
     /** Drops {@code task} if the node has stopped. */
     void onNotifier(Runnable task) {
-        NodeEventLoop.unlessStopped(() -> threads.executors().notifier().execute(task));
+        NodeEventLoop.unlessStopped(() -> resources.executors().notifier().execute(task));
     }
 
     /** Drops {@code task} if the node has stopped. */
     void onFileThread(Runnable task) {
-        NodeEventLoop.unlessStopped(() -> threads.executors().files().execute(task));
+        NodeEventLoop.unlessStopped(() -> resources.executors().files().execute(task));
     }
 
     /**
@@ -187,7 +180,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
 
     /** Runs {@code task} on the loop, where it must not block, after {@code delay}. */
     void later(Duration delay, Runnable task) {
-        loop.schedule(delay.toMillis(), task);
+        resources.loop().schedule(delay.toMillis(), task);
     }
 
     WorkTimeMetrics times() {
@@ -196,7 +189,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
 
     boolean isOnLoop() {
         FollowersPort port = followersPort;
-        return loop.isCurrent() || (port != null && port.isOnLoop());
+        return resources.isOnLoop() || (port != null && port.isOnLoop());
     }
 
     @Nullable
@@ -261,16 +254,15 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
         boolean inTime = false;
         try {
             node.stop(timeoutMillis).toCompletableFuture().get(timeoutMillis, TimeUnit.MILLISECONDS);
-            inTime = threads.awaitEnd(timeoutMillis);
+            inTime = resources.awaitEnd(timeoutMillis);
         } catch (TimeoutException | ExecutionException e) {
             RaftConfigLog.LOG.debugf(e, "Node %s was stopped out of order", nodeId);
         } catch (InterruptedException e) {
             interrupted = true;
         }
         try {
-            loop.close();
+            resources.close();
         } finally {
-            release.run();
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }

@@ -73,9 +73,8 @@ record FollowerStart(ValidatedSettings settings, NodeId self, NodeThreads thread
                 settings.scope(), random);
         node.start(directory == null ? null : kept(directory), settings.follow(), serves ? ownHost() : null, random);
 
-        return new StartedNode<>(node,
-                new EmbeddedNode(settings, () -> release(self, directory), loop, threads, new FollowerRole(node), encryption,
-                        times, null));
+        NodeResources resources = new NodeResources.OwnThreads(loop, threads, () -> release(self, directory));
+        return new StartedNode<>(node, new EmbeddedNode(settings, resources, new FollowerRole(node), encryption, times, null));
     }
 
     private String scopeText() {

@@ -224,8 +224,8 @@ final class NodeStart {
                 new SecureRandom());
         FileCredentials certificates = FileCredentials.in(credentials);
         SecretEncryption encryption = new SecretEncryption(name.value(), keyring, names, () -> shown(keys, raft.status()));
-        EmbeddedNode node = new EmbeddedNode(settings, directory::release, loop, threads, new MemberRole(raft), encryption,
-                times, certificates);
+        EmbeddedNode node = new EmbeddedNode(settings, new NodeResources.OwnThreads(loop, threads, directory::release),
+                new MemberRole(raft), encryption, times, certificates);
         cleanup.replaceAllBy(node::close);
         if (certificates != null) {
             new CertificateReloader(name.value(), certificates, loop, threads.executors().files(),

@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.runtime;
 
-import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
-import io.quarkiverse.raftconfig.runtime.source.NameListingInterceptor;
 import io.quarkus.runtime.configuration.ConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
@@ -10,10 +8,6 @@ public final class RaftConfigBuilder implements ConfigBuilder {
     @Override
     public SmallRyeConfigBuilder configBuilder(SmallRyeConfigBuilder builder) {
         ToolCommand.runIfGiven();
-        SecuritySettingsInterceptor security = new SecuritySettingsInterceptor();
-        ConfigReadTracker reads = new ConfigReadTracker();
-        NameListingInterceptor names = new NameListingInterceptor();
-        return builder.withInterceptors(security, reads, names)
-                .withSources(new RaftConfigSourceFactory(security, reads, names, builder));
+        return builder.withSources(new RaftConfigSourceFactory(builder));
     }
 }

@@ -26,13 +26,11 @@ import io.quarkiverse.raftconfig.health.HealthDataSource;
 import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
-import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.BlockingConfigStore;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.client.UniConfigStore;
@@ -130,14 +128,8 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    ConfigClient client(Node node, LocalValueChecks checks, CallingThread thread) {
-        EmbeddedNode embedded = RaftConfigHolder.running();
-        ValidatedSettings settings = embedded.settings();
-        WriteValidator validator = new WriteValidator(settings.writeLimits(), checks, embedded.encryption());
-        ConfigClient client = new ConfigClient(node, validator, thread, settings.mapping().limits().watches(),
-                application().components());
-        embedded.usedBy(client);
-        return client;
+    ConfigClient client(LocalValueChecks checks, CallingThread thread) {
+        return application().client(checks, thread);
     }
 
     /** From the start on, the writes of followers must leave this application able to start. */

@@ -12,8 +12,11 @@ import jakarta.validation.Validator;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
+import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.health.RequestFailureProbe;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
+import io.quarkiverse.raftconfig.runtime.answer.TrialHealthMonitor;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkus.arc.Arc;
@@ -92,7 +95,11 @@ public class RaftConfigRecorder {
             if (node.settings().launchMode() == LaunchMode.DEVELOPMENT && node.settings().hasPrivateStore()) {
                 running.warnOfOverriddenFiles();
             }
-            running.answerOtherNodes();
+            TrialHealthMonitor monitor = running.sourcePhase().values().areAll()
+                    ? TrialHealthMonitor.ofApplication(running.configPhase().liveValues(), node.node().limits())
+                    : null;
+            running.answerOtherNodes(running.localApplication(() -> Arc.container().instance(LocalValueChecks.class).get(),
+                    task -> Arc.container().instance(CallingThread.class).get().others().execute(task), monitor));
         });
     }
 

@@ -37,18 +37,14 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
      */
     public static final String INTEGRATION_TEST = "raft-config.integration-test";
 
-    private final SecuritySettingsInterceptor security;
-    private final ConfigReadTracker reads;
-    private final NameListingInterceptor listing;
+    private final SecuritySettingsInterceptor security = new SecuritySettingsInterceptor();
+    private final ConfigReadTracker reads = new ConfigReadTracker();
+    private final NameListingInterceptor listing = new NameListingInterceptor();
     private final SmallRyeConfigBuilder builder;
 
-    /** @param builder of the application's configuration, with these interceptors */
-    RaftConfigSourceFactory(SecuritySettingsInterceptor security, ConfigReadTracker reads, NameListingInterceptor listing,
-            SmallRyeConfigBuilder builder) {
-        this.security = security;
-        this.reads = reads;
-        this.listing = listing;
-        this.builder = builder;
+    /** @param builder of the application's configuration; gets the interceptors that the sources need */
+    RaftConfigSourceFactory(SmallRyeConfigBuilder builder) {
+        this.builder = builder.withInterceptors(security, reads, listing);
     }
 
     @Override
@@ -67,6 +63,12 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         EmbeddedNode node = NodeStart.start(settings,
                 schema.declaredNames(RecordKind::propertyOf, settings.application().orElse(null)));
         RaftConfigHolder.set(node);
+        return sourcesOf(node, schema, context);
+    }
+
+    /** Creates the config sources of a node that runs, and enters the {@link SourceReadyPhase}. */
+    List<ConfigSource> sourcesOf(EmbeddedNode node, Schema schema, ConfigSourceContext context) {
+        ValidatedSettings settings = node.settings();
         // Before the source exists, so that the application never sees a value that is protected.
         security.reportsTo(node.nameRules());
         SecuritySettingsInterceptor.readAll(context.iterateNames(), context::getValue);
@@ -95,7 +97,7 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
     }
 
     /**
-     * Runs a node on its own for a moment, so that the archive has its classes. It has no settings, and a temporary directory.
+     * Runs a node for a moment, with default settings and a temporary directory, so that the AppCDS archive has its classes.
      */
     private static void rehearse() {
         ConfigSourceFactory ofNothing = noSettings -> {

@@ -6,13 +6,13 @@ import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
@@ -28,8 +28,6 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
@@ -42,16 +40,14 @@ import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.node.feed.MemberFeed;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
-import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
-import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
-import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.rest.ApiResource;
 import io.quarkiverse.raftconfig.rest.applications.TokenSettings;
 import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
@@ -62,45 +58,30 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkiverse.raftconfig.rest.webhooks.AllowedHosts;
 import io.quarkiverse.raftconfig.rest.webhooks.DeliveryResult;
-import io.quarkiverse.raftconfig.rest.webhooks.WebhookDispatcher;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookOperations;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookSender;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookSettings;
-import io.quarkiverse.raftconfig.runtime.answer.CheckRequestEvaluator;
 import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
 import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
-import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
-import io.quarkiverse.raftconfig.runtime.schema.NextStartSimulator;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
-import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.SchemaTextFormat;
-import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
-import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
-import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
-import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
-import io.quarkiverse.raftconfig.runtime.source.LiveValues;
-import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
-import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyReaderFinder;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
+import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
-import io.quarkiverse.raftconfig.writes.DuePlans;
-import io.quarkiverse.raftconfig.writes.WriteLimits;
-import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.client.UniConfigStore;
-import io.smallrye.config.ConfigValidator;
+import io.quarkus.runtime.LaunchMode;
+import io.smallrye.config.ConfigSourceFactory;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
 /**
- * An application on a node, wired as this package does it in Quarkus, but with one thread. The tests of combinations call the
- * constructors of the write path here and nowhere else.
+ * An application on a node, in one thread and without Quarkus. It goes through the same {@link StartPhase}s as in production.
+ * This class only stands in for Quarkus: it builds the configuration, passes the beans to the HTTP API, and has no network.
  */
 @NullMarked
 public final class WiredNode {
@@ -110,10 +91,13 @@ public final class WiredNode {
     private static final Keyring KEYS = new Keyring(ReleasedData.KEY, List.of());
     private static final Validator VALIDATOR = Validation.buildDefaultValidatorFactory().getValidator();
 
+    /** By what is deployed. Reading them for each of thousands of nodes would take too long. */
+    private static final Map<Map<String, String>, ValidatedSettings> SETTINGS = new ConcurrentHashMap<>();
+
+    private final EmbeddedNode embedded;
     private final Node node;
     private final NodeEventLoop loop;
-    private final SecretEncryption encryption;
-    private final ApplicationStateProvider stateProvider;
+    private final SourceReadyPhase sourcePhase;
     private final SmallRyeConfig config;
     private final ConfigClient client;
     private final ApiResource api;
@@ -141,6 +125,15 @@ public final class WiredNode {
         public Deployment mounting(Map<String, String> file) {
             return new Deployment(name, declared, defaults, tried, approved, protectedNames, file);
         }
+
+        private ValidatedSettings settings() {
+            Map<String, String> settings = new HashMap<>(Map.of("application", name, "followers.settings", "true",
+                    "names.trial", String.join(",", tried), "names.approval", String.join(",", approved)));
+            if (protectedNames != null) {
+                settings.put("names.protected", String.join(",", protectedNames));
+            }
+            return SETTINGS.computeIfAbsent(settings, it -> TestSettings.read(LaunchMode.TEST, it));
+        }
     }
 
     public WiredNode(Node node, NodeEventLoop loop, Deployment deployment) {
@@ -151,71 +144,51 @@ public final class WiredNode {
         this.node = node;
         this.loop = loop;
         Schema schema = schema(deployment.declared());
-        NameRules names = new NameRules(deployment.protectedNames(), NameRules.SECRET, deployment.tried(),
-                deployment.approved(), schema.declaredNames(RecordKind::propertyOf, deployment.name()));
-        encryption = new SecretEncryption(id(), keys, names, Map::of);
-        stateProvider = new ApplicationStateProvider(node, encryption, loop::execute);
-        List<String> profiles = List.of(deployment.name(), PROFILE);
-        CollectionSyntax syntax = new CollectionSyntax(schema::isMap, schema::isMappedMap, schema::isSingle);
-        RaftConfigSource source = new RaftConfigSource(stateProvider::now, names::isProtected, name -> false, syntax, 270, true,
-                loop::execute);
-        ConfigReadTracker reads = new ConfigReadTracker();
-        config = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile(PROFILE + "," + deployment.name())
-                .withSources(source,
-                        new PropertiesConfigSource(deployment.mounted(), "file:/deployments/config/application.properties",
-                                260))
-                .withInterceptors(reads).withDefaultValues(deployment.defaults()).build();
-        ClassLoader application = getClass().getClassLoader();
-        DeclaredValueValidator values = new DeclaredValueValidator(schema, config, ConfigBuilderSettings.PLAIN, VALIDATOR,
-                application);
-        PropertyDependents dependents = new PropertyDependents(schema, config, source, reads, List::of);
-        LiveComponentRegistry components = new LiveComponentRegistry(stateProvider::now, profiles, loop::execute,
-                new LiveValues(source, stateProvider::now, config, ConfigBuilderSettings.PLAIN, application,
-                        ConfigValidator.EMPTY));
-        PropertyReaderFinder readers = new PropertyReaderFinder(schema, reads, dependents, components,
-                stateProvider.now().hypothetical(), Set.of(), false);
-        PropertyUsageAnalyzer usageAnalyzer = new PropertyUsageAnalyzer(schema, reads, dependents, readers, names, profiles);
-        HypotheticalConfig hypothetical = new HypotheticalConfig(schema, config, source, reads, ConfigBuilderSettings.PLAIN,
-                application);
-        OutdatedValueFinder outdatedValueFinder = new OutdatedValueFinder(schema, dependents, readers, reads, hypothetical,
-                stateProvider::now);
-        usageAnalyzer.startHasEnded(loop::execute);
-        NextStartSimulator nextStart = new NextStartSimulator(schema, dependents, hypothetical, values, ConfigValidator.EMPTY);
-        LocalValueChecks checks = new LocalValueChecks(schema, usageAnalyzer, values, nextStart, profile -> true, true);
-        UsageReporter usageReporter = new UsageReporter(schema, usageAnalyzer, outdatedValueFinder,
-                new OverrideResolver(config, source), names);
-        ApplicationBuild build = new ApplicationBuild(deployment.name(), schema.fingerprint(), profiles);
-        client = new ConfigClient(node, new WriteValidator(WriteLimits.DEFAULTS, checks, encryption),
-                new OnLoop(loop::execute), 100);
-        api = new ApiResource(node, client, new Responses(node), new MemoryBudget(HEAP_BYTES), usageReporter, values, build,
-                components,
-                StreamIntervals.DEFAULTS,
+        ValidatedSettings settings = deployment.settings();
+        NameRules names = settings.nameRules(schema.declaredNames(RecordKind::propertyOf, deployment.name()));
+        NodeRole role = node instanceof MemberNode member ? new MemberRole(member) : new FollowerRole((FollowerNode) node);
+        embedded = new EmbeddedNode(settings, new OneThread(loop), role, new SecretEncryption(id(), keys, names, Map::of),
+                new WorkTimeMetrics(), null);
+
+        config = configuration(embedded, schema, deployment);
+        sourcePhase = Objects.requireNonNull(embedded.sourcePhase());
+        ApplicationReadyPhase application = ApplicationReadyPhase
+                .of(ConfigReadyPhase.of(sourcePhase, config, getClass().getClassLoader(), new MappingValidator(() -> VALIDATOR)));
+        embedded.enter(application);
+        // The rest of ApplicationReadyPhase.startHasEnded needs beans.
+        application.usageAnalyzer().startHasEnded(loop::execute);
+
+        LocalValueChecks checks = application.checks(VALIDATOR);
+        client = application.client(checks, new OnLoop(loop::execute));
+        api = new ApiResource(node, client, new Responses(node), new MemoryBudget(HEAP_BYTES), application.usageReporter(),
+                checks.values(), application.build(), application.components(), StreamIntervals.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null, null, true), new DiskSpace(null),
                 new ExtensionVersion("test"), new TokenSettings(List.of(PROFILE), 0), webhooks());
-        LocalApplication local = new LocalApplication(build, node, encryption, components,
-                checkRequest -> new CheckRequestEvaluator(checkRequest, checks, usageReporter, profiles, true, true, List.of()),
-                () -> BuildInstances.of(1, node.state().revision()),
-                new LocalApplication.Trials(usageAnalyzer, stateProvider::tries, null),
-                loop::execute, (delay, task) -> loop.schedule(delay.toMillis(), task));
-        node.reportConstraints(new BuildConstraints(new TreeMap<>(), new TreeSet<>(encryption.keyIds())));
-        node.runs(new InTrials(local, schema, values, config));
-        if (node instanceof MemberNode member) {
-            makePlannedChanges(member);
+        application.answerOtherNodes(
+                new InTrials(application.localApplication(() -> checks, loop::execute, null), schema, checks.values(), config));
+        role.ifMember(member -> {
+            PlannedChangeLifecycle.start(embedded, member, client::writer, loop::execute);
             member.answerPeers(question -> api.answer(question).subscribeAsCompletionStage());
-        }
+        });
+    }
+
+    private static SmallRyeConfig configuration(EmbeddedNode embedded, Schema schema, Deployment deployment) {
+        SmallRyeConfigBuilder builder = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile(PROFILE)
+                .withSources(new PropertiesConfigSource(embedded.settings().initial(), "the settings of the node", 250),
+                        new PropertiesConfigSource(deployment.mounted(), "file:/deployments/config/application.properties",
+                                260))
+                .withDefaultValues(deployment.defaults())
+                // Quarkus has further mappings with this prefix.
+                .withMapping(RaftConfigBuildTimeConfig.class).withMappingIgnore("quarkus.raft-config.**");
+        RaftConfigSourceFactory factory = new RaftConfigSourceFactory(builder);
+        return builder.withSources((ConfigSourceFactory) context -> factory.sourcesOf(embedded, schema, context)).build();
     }
 
     private WebhookOperations webhooks() {
         var settings = new WebhookSettings(new AllowedHosts(List.of("*.example.com")), "https://config.example.com/raft-config",
                 "production");
-        if (!(node instanceof MemberNode member)) {
-            return new WebhookOperations(node, client, settings, null);
-        }
-        var dispatcher = new WebhookDispatcher(member, client, settings,
-                (webhook, event, timeout) -> webhookSender.send(webhook, event, timeout),
-                (delay, task) -> loop.schedule(delay.toMillis(), task));
-        dispatcher.start();
-        return new WebhookOperations(node, client, settings, dispatcher);
+        return WebhookOperations.start(node, client, settings,
+                () -> (webhook, event, timeout) -> webhookSender.send(webhook, event, timeout), embedded::later);
     }
 
     /** In place of HTTP. Until this is called, all endpoints are unreachable. */
@@ -232,30 +205,12 @@ public final class WiredNode {
         });
     }
 
-    private void makePlannedChanges(MemberNode member) {
-        DuePlans due = new DuePlans(node::state, () -> node.status().role() == Role.LEADER, client::writer, encryption,
-                node::clocks, member::stops, (delay, task) -> loop.schedule(delay.toMillis(), task));
-        node.addListener(new NodeListener() {
-            @Override
-            public void stateChanged(PublishedState before, PublishedState after) {
-                due.changed();
-            }
-
-            @Override
-            public void leaderChanged(@Nullable NodeId leader, long term) {
-                // The status follows a moment after the event.
-                loop.execute(due::changed);
-            }
-        });
-        due.changed();
-    }
-
     /** Opens the port of this member for followers, which may write below {@code prefixes}. */
     public CompletionStage<Integer> serve(FeedTransport transport, List<String> prefixes) {
         RaftNode member = (RaftNode) node;
         MemberFeed feed = new MemberFeed(member, loop, transport,
                 new CheckedFollowersWrites(prefixes, client::writer, node::state), 10,
-                new SecretTokenAuthority(id(), List.of(PEER_SECRET), encryption));
+                new SecretTokenAuthority(id(), List.of(PEER_SECRET), embedded.encryption()));
         member.serves(feed.followers());
         return feed.open();
     }
@@ -287,7 +242,7 @@ public final class WiredNode {
 
     /** @param listener is called whenever {@link #config} may have changed */
     public void onChange(Runnable listener) {
-        stateProvider.addListener(state -> listener.run());
+        sourcePhase.afterEachChange(state -> listener.run());
     }
 
     /** The values as they are stored, by name, with those of plans and proposals. */
@@ -296,10 +251,9 @@ public final class WiredNode {
                 .collect(Collectors.toMap(Property::name, Property::value));
     }
 
-    /** What a bean gets that injects it. The producer finds its node in a static field, and needs no settings or threads. */
-    @SuppressWarnings("NullAway")
+    /** What a bean gets that injects it. The producer finds its node in a static field. */
     public ConfigSnapshot injectedSnapshot() {
-        RaftConfigHolder.set(new EmbeddedNode(null, null, null, null, node instanceof MemberNode member ? new MemberRole(member) : new FollowerRole((FollowerNode) node), encryption, null, null));
+        RaftConfigHolder.set(embedded);
         try {
             return new RaftConfigProducers().snapshot();
         } finally {
@@ -314,6 +268,28 @@ public final class WiredNode {
             running.set(null, null);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
+        }
+    }
+
+    /** The test stops the node and its loop itself. */
+    private record OneThread(NodeEventLoop loop, NodeExecutors executors) implements NodeResources {
+        OneThread(NodeEventLoop loop) {
+            this(loop, new NodeExecutors(loop::execute, loop::execute, loop::execute, () -> {
+            }));
+        }
+
+        @Override
+        public boolean isOnLoop() {
+            return true;
+        }
+
+        @Override
+        public boolean awaitEnd(long timeoutMillis) {
+            return true;
+        }
+
+        @Override
+        public void close() {
         }
     }
 
@@ -334,7 +310,7 @@ public final class WiredNode {
         }
     }
 
-    /** {@link LocalApplication} without beans. In a trial it is at work, and objects if it can't read one of its properties. */
+    /** {@link LocalApplication} without beans. In a trial it counts as busy, and is unhealthy if it can't read a property. */
     private record InTrials(LocalApplication localApplication, Schema schema, DeclaredValueValidator values,
             Config config) implements QueryableApplication {
         @Override

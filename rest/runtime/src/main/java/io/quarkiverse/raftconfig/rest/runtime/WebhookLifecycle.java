@@ -10,13 +10,10 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.rest.webhooks.AllowedHosts;
 import io.quarkiverse.raftconfig.rest.webhooks.HttpWebhookSender;
-import io.quarkiverse.raftconfig.rest.webhooks.WebhookDispatcher;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookOperations;
-import io.quarkiverse.raftconfig.rest.webhooks.WebhookSender;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookSettings;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
@@ -39,15 +36,11 @@ public class WebhookLifecycle {
     @Singleton
     WebhookOperations operations(Node node, ConfigClient client) {
         WebhookSettings settings = settings();
-        if (!(node instanceof MemberNode member)) {
-            return new WebhookOperations(node, client, settings, null);
-        }
-        WebhookSender sender = new HttpWebhookSender(settings.hosts(), client.validator().encryption(), System.getenv());
-        WebhookDispatcher dispatcher = new WebhookDispatcher(member, client, settings, sender, (delay, task) -> {
-            var unused = thread.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
-        });
-        dispatcher.start();
-        return new WebhookOperations(node, client, settings, dispatcher);
+        return WebhookOperations.start(node, client, settings,
+                () -> new HttpWebhookSender(settings.hosts(), client.validator().encryption(), System.getenv()),
+                (delay, task) -> {
+                    var unused = thread.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
+                });
     }
 
     private static WebhookSettings settings() {

@@ -7,6 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
@@ -19,6 +20,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
@@ -50,13 +52,23 @@ public final class WebhookOperations {
     private final WebhookSettings settings;
     private final @Nullable WebhookDispatcher dispatcher;
 
-    /** @param dispatcher null on a follower */
-    public WebhookOperations(Node node, ConfigClient client, WebhookSettings settings, @Nullable WebhookDispatcher dispatcher) {
+    private WebhookOperations(Node node, ConfigClient client, WebhookSettings settings, @Nullable WebhookDispatcher dispatcher) {
         this.node = node;
         this.client = client;
         this.writer = new WebhookWriter(client);
         this.settings = settings;
         this.dispatcher = dispatcher;
+    }
+
+    /** On a member, this also starts the dispatcher, which sends the events while the member leads. */
+    public static WebhookOperations start(Node node, ConfigClient client, WebhookSettings settings,
+            Supplier<WebhookSender> sender, WebhookDispatcher.Timer timer) {
+        if (!(node instanceof MemberNode member)) {
+            return new WebhookOperations(node, client, settings, null);
+        }
+        WebhookDispatcher dispatcher = new WebhookDispatcher(member, client, settings, sender.get(), timer);
+        dispatcher.start();
+        return new WebhookOperations(node, client, settings, dispatcher);
     }
 
     /** Null on a follower. */
