@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
@@ -88,8 +90,13 @@ public final class Plans {
 
     /** The same command, with the names that the state would give its plans at {@code now}: their durations have begun. */
     public static Transaction begun(Transaction command, Clocks now) {
-        return command.with(command.changes().stream()
-                .map(it -> new Change(Plan.begun(it.name(), now), it.value(), it.expectation())).toList(), command.otherwise());
+        Map<String, Change> changes = new LinkedHashMap<>();
+        for (Change change : command.changes()) {
+            String name = Plan.begun(change.name(), now);
+            // The removal of an earlier plan follows the new plan. If both get the same name, the new one replaces it anyway.
+            changes.putIfAbsent(name, new Change(name, change.value(), change.expectation()));
+        }
+        return command.with(List.copyOf(changes.values()), command.otherwise());
     }
 
     /** The name of the property that a stored plan changes; {@code name} itself if it is not that of a plan. */

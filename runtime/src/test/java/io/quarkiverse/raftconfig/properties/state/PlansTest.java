@@ -59,6 +59,21 @@ class PlansTest {
     }
 
     @Test
+    void aPlanReplacesOneThatIsDueInTheSameMillisecond() {
+        // given a command that plans a value, and removes an earlier plan with the name that the new one will get
+        Transaction write = new Transaction("ann", null, null, List.of(new Change("pin", "new", Expectation.none())));
+        Change plan = Plans.planned(write, PlannedTime.after(DAY), null, state.published(), false).changes().get(0);
+        String name = Plan.begun(plan.name(), clocks(1));
+        Transaction command = write.with(List.of(plan, new Change(name, null, Expectation.none())), List.of());
+
+        // when its duration begins
+        Transaction begun = Plans.begun(command, clocks(1));
+
+        // then it only stores the new plan
+        assertThat(begun.changes()).containsExactly(new Change(name, "new", Expectation.none()));
+    }
+
+    @Test
     void aPropertyThatDidNotExistIsRemovedAgain() {
         until(50, "%orders.debug", "true");
         assertThat(state.published().properties()).containsKey("%until+19700101T000050Z+remove--orders.debug");
