@@ -155,8 +155,10 @@ class FollowersOfMembersTest {
         RaftNode node = cluster.node(members.get(0));
         Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
         List<CompletionStage<CombinedCheckResults>> checks = List.of(
-                node.applications().check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, false, 5_000),
-                node.applications().check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, false, 5_000));
+                node.applications().check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, false,
+                        5_000),
+                node.applications().check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, false,
+                        5_000));
         cluster.time().passMillis(100);
 
         // then a read is answered
@@ -169,7 +171,8 @@ class FollowersOfMembersTest {
     private CombinedCheckResults check(NodeId through) {
         Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
         return cluster
-                .get(cluster.node(through).applications().check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, false,
+                .get(cluster.node(through).applications().check(
+                        () -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, false,
                         5_000));
     }
 
