@@ -36,10 +36,11 @@ class WebhookEventsTest {
         assertThat(endpoints.events(orders)).extracting(it -> it.data().toString()).containsExactly("""
                 {"store":"production","application":"orders",\
                 "url":"https://config.example.com/raft-config/#/applications/orders/history",\
-                "revision":2,"by":"ann","comment":"Sale","names":["shop.limit"],"nameCount":1}""", """
+                "revision":2,"by":"ann","comment":"Sale","cause":{"kind":"change"},"names":["shop.limit"],"nameCount":1}""", """
                 {"store":"production","application":"orders",\
                 "url":"https://config.example.com/raft-config/#/applications/orders/history",\
-                "revision":3,"by":"ann","comment":"Rollback to revision 1","names":["shop.limit"],"nameCount":1}""");
+                "revision":3,"by":"ann","comment":"Rollback to revision 1","cause":{"kind":"rollback","revision":1},\
+                "names":["shop.limit"],"nameCount":1}""");
     }
 
     @Test
@@ -128,6 +129,8 @@ class WebhookEventsTest {
         assertThat(endpoints.summaries(orders)).containsExactly("plan.dropped [\"shop.limit\"]",
                 "properties.changed [\"shop.fee\"]");
         assertThat(endpoints.events(orders).get(0).data().get("comment").asText()).isEqualTo("Sale");
+        assertThat(endpoints.events(orders)).extracting(it -> it.data().get("cause").toString())
+                .containsExactly("{\"kind\":\"plan-drop\"}", "{\"kind\":\"plan-begin\"}");
     }
 
     @Test
