@@ -52,7 +52,8 @@ public final class WebhookOperations {
     private final WebhookSettings settings;
     private final @Nullable WebhookDispatcher dispatcher;
 
-    private WebhookOperations(Node node, ConfigClient client, WebhookSettings settings, @Nullable WebhookDispatcher dispatcher) {
+    private WebhookOperations(Node node, ConfigClient client, WebhookSettings settings,
+            @Nullable WebhookDispatcher dispatcher) {
         this.node = node;
         this.client = client;
         this.writer = new WebhookWriter(client);
