@@ -153,7 +153,8 @@ public final class WiredNode {
         config = configuration(embedded, schema, deployment);
         sourcePhase = Objects.requireNonNull(embedded.sourcePhase());
         ApplicationReadyPhase application = ApplicationReadyPhase
-                .of(ConfigReadyPhase.of(sourcePhase, config, getClass().getClassLoader(), new MappingValidator(() -> VALIDATOR)));
+                .of(ConfigReadyPhase.of(sourcePhase, config, getClass().getClassLoader(),
+                        new MappingValidator(() -> VALIDATOR)));
         embedded.enter(application);
         // The rest of ApplicationReadyPhase.startHasEnded needs beans.
         application.usageAnalyzer().startHasEnded(loop::execute);
