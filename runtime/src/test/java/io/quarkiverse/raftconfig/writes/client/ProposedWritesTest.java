@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.Cause;
@@ -62,6 +64,25 @@ class ProposedWritesTest {
         // when it is updated, then the proposal is made
         replica.failureOfLevel = null;
         assertThat(propose("x", "1").changes()).containsExactly(new Change("x", "1", Expectation.none()));
+    }
+
+    @Test
+    void theReasonOfAnAdministratorLeavesRoomForBothExemptions() {
+        // given a name that needs a trial and an approval
+        var strict = new ConfigClient(new InMemoryNode(),
+                TestRules.of(LIMITS, new NameRules(NameRules.PROTECTED, NameRules.SECRET, List.of("x"), List.of("x"))), thread,
+                10);
+        String notes = "without approval: without a trial: ";
+        String longest = "r".repeat(WriteOptions.COMMENT_LENGTH_MAX - notes.length());
+        Write write = Write.of(Write.Origin.HTTP, ChangeWrite.KIND, write("ann", "x", "1").commented(longest), TIMEOUT);
+        Write tooLong = Write.of(Write.Origin.HTTP, ChangeWrite.KIND, write("ann", "x", "1").commented(longest + "r"), TIMEOUT);
+        var exemptions = Set.of(Write.Option.WITHOUT_TRIAL, Write.Option.WITHOUT_APPROVAL);
+
+        // when an administrator leaves out both, then the comment says so, and a longer reason is rejected
+        assertThatThrownBy(() -> strict.write(tooLong.with(exemptions)).await().indefinitely())
+                .hasMessageContaining("characters for a write without approval");
+        assertThat(strict.write(write.with(exemptions)).await().indefinitely().applied().results()).singleElement()
+                .satisfies(it -> assertThat(Objects.requireNonNull(it.property()).comment()).isEqualTo(notes + longest));
     }
 
     @Test
