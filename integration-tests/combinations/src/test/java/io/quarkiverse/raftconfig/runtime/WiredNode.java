@@ -174,8 +174,12 @@ public final class WiredNode {
     }
 
     private static SmallRyeConfig configuration(EmbeddedNode embedded, Schema schema, Deployment deployment) {
+        // A default has the lowest ordinal, so the last value of a removed element would win over it for a moment.
+        Map<String, String> elements = new HashMap<>(deployment.defaults());
+        elements.keySet().removeIf(name -> !name.endsWith("]"));
         SmallRyeConfigBuilder builder = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile(PROFILE)
                 .withSources(new PropertiesConfigSource(embedded.settings().initial(), "the settings of the node", 250),
+                        new PropertiesConfigSource(elements, "application.properties", 250),
                         new PropertiesConfigSource(deployment.mounted(), "file:/deployments/config/application.properties",
                                 260))
                 .withDefaultValues(deployment.defaults())
