@@ -49,7 +49,6 @@ class WorstInputsIT {
     private static final String JSON = "application/json";
     private static final String TEXT = "text/plain";
     private static final String OWN = "?application=orders&unknown=accept&timeout=60s";
-    private static final int WARM_UP_WRITES = 6_000;
     private static final int NAME_MAX = 255;
     private static final int VALUE_MAX = 64 << 10;
     private static final int OPERATIONS_MAX = 128;
@@ -114,10 +113,6 @@ class WorstInputsIT {
             }
         }
         cluster.start();
-        // TLS is many times slower until the JIT compiler has compiled it. In production, heartbeats cause that in time.
-        Stream.generate(() -> CompletableFuture.runAsync(
-                () -> IntStream.range(0, WARM_UP_WRITES / 4).forEach(i -> writeForAnotherTeam()),
-                threads)).limit(4).toList().forEach(CompletableFuture::join);
         var unused = clock.scheduleAtFixedRate(
                 () -> writesOfOthers.add(CompletableFuture.supplyAsync(this::writeForAnotherTeam, threads)), 0, 100,
                 TimeUnit.MILLISECONDS);
