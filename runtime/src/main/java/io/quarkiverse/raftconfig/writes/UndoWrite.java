@@ -76,30 +76,46 @@ final class UndoWrite extends ListedChangesWrite {
                 && write.transaction().otherwise().isEmpty();
     }
 
-    /**
-     * Whether {@code write} undoes a whole revision: on condition that its properties are still as that revision left them,
-     * each gets its earlier value. Properties that have changed since may be left out.
-     */
+    /** Whether {@code write} undoes a whole revision, on condition that its properties are still as that revision left them. */
     private static boolean isUndo(Transaction write, DecryptedState state) {
         Set<String> compared = write.compares().stream().map(Compare::name).collect(Collectors.toSet());
-        Map<String, @Nullable String> back = new TreeMap<>();
-        write.changes().forEach(it -> back.put(it.name(), it.value()));
-        Revision undone = back.isEmpty() || !compared.containsAll(back.keySet()) ? null
-                : lastRevisionOf(write.changes().get(0).name(), state);
+        return write.changes().stream().map(Change::name).allMatch(compared::contains)
+                && undoneBy(write.changes(), state) != null;
+    }
+
+    /**
+     * The cause of a write whose conditions guarantee that its properties are still as in {@code context}. A write of a secret is
+     * always a change, because the cause "undo" would confirm that its caller has guessed the earlier value.
+     */
+    static Cause causeOf(Write write, WriteContext context) {
+        Revision undone = undoneBy(write.changes(), context.whole().visible());
+        return undone == null || write.changes().stream().map(Change::name).anyMatch(context.secrets(write)::isSecret)
+                ? Cause.CHANGE
+                : Cause.of(Cause.Kind.UNDO).with(Cause.Detail.REVISION, undone.revision());
+    }
+
+    /**
+     * The revision whose properties all get their earlier values from {@code changes}; null if there is none. The changes may
+     * leave out properties that have changed since.
+     */
+    private static @Nullable Revision undoneBy(List<Change> changes, ClientVisibleState state) {
+        Revision undone = changes.isEmpty() ? null : lastRevisionOf(changes.get(0).name(), state);
         if (undone == null) {
-            return false;
+            return null;
         }
+        Map<String, @Nullable String> back = new TreeMap<>();
+        changes.forEach(it -> back.put(it.name(), it.value()));
         Map<String, @Nullable String> before = new TreeMap<>();
         undone.changes().forEach(it -> before.put(it.name(), it.before() == null ? null : it.before().value()));
         // Most transactions end here, without a search in the history.
         if (!before.entrySet().containsAll(back.entrySet())) {
-            return false;
+            return null;
         }
         before.keySet().removeAll(state.changedAfter(undone.revision()));
-        return before.equals(back);
+        return before.equals(back) ? undone : null;
     }
 
-    private static @Nullable Revision lastRevisionOf(String name, DecryptedState whole) {
+    private static @Nullable Revision lastRevisionOf(String name, ClientVisibleState whole) {
         ClientVisibleState state = whole.narrowedTo(name);
         Property present = state.find(name);
         long revision = present != null ? present.revision()
@@ -109,8 +125,7 @@ final class UndoWrite extends ListedChangesWrite {
 
     @Override
     Cause cause(Write write, WriteContext context) {
-        Revision undone = lastRevisionOf(write.transaction().changes().get(0).name(), context.decrypted());
-        return undone == null ? Cause.CHANGE : Cause.of(Cause.Kind.UNDO).with(Cause.Detail.REVISION, undone.revision());
+        return causeOf(write, context);
     }
 
     @Override

@@ -39,8 +39,7 @@ class CausesEverywhereTest {
         Installation installation = new Installation(Safeguard.APPROVED);
         WiredNode member = installation.member();
 
-        JsonNode proposal = installation.json(member, importing("shop.limit=1")).at("/proposal/revision");
-        installation.json(member, new Exchange("POST", "proposals/" + proposal + "/approval").by("ben"));
+        approve(installation, importing("shop.limit=1"));
 
         assertThat(causes(installation, member)).containsExactly("{'kind':'approval','proposer':'ann','of':" + IMPORT + "}",
                 "{'kind':'proposal','of':" + IMPORT + "}");
@@ -60,6 +59,40 @@ class CausesEverywhereTest {
                  "success": [{"name": "shop.limit", "value": "1"}]}"""));
 
         assertThat(causes(installation, member)).startsWith("{'kind':'undo','revision':2}");
+    }
+
+    @Test
+    void anUndoThatNeedsAnApprovalIsAnUndo() {
+        Installation installation = new Installation(Safeguard.APPROVED);
+        WiredNode member = installation.member();
+        approve(installation, put("shop.limit", 1));
+        approve(installation, put("shop.limit", 2));
+
+        // when it expects the revision, because a proposal can't have compares
+        approve(installation, new Exchange("PATCH", "properties").header("If-Match", "\"4\"")
+                .body("application/merge-patch+json", "{\"shop.limit\": \"1\"}"));
+
+        assertThat(causes(installation, member))
+                .startsWith("{'kind':'approval','proposer':'ann','of':{'kind':'undo','revision':4}}");
+    }
+
+    @Test
+    void theCauseDoesNotConfirmAGuessOfAnEarlierSecret() {
+        Installation installation = new Installation(Safeguard.DIRECT);
+        WiredNode member = installation.member();
+        installation.json(member, put("shop.password", "first"));
+        installation.json(member, put("shop.password", "second").header("If-Match", "*"));
+
+        installation.json(member, new Exchange("POST", "transactions").body("application/json", """
+                {"compare": [{"name": "shop.password", "revision": 2}],
+                 "success": [{"name": "shop.password", "value": "first"}]}"""));
+
+        assertThat(causes(installation, member)).hasSize(3).containsOnly("{'kind':'change'}");
+    }
+
+    private static void approve(Installation installation, Exchange write) {
+        JsonNode proposal = installation.json(installation.member(), write).at("/proposal/revision");
+        installation.json(installation.member(), new Exchange("POST", "proposals/" + proposal + "/approval").by("ben"));
     }
 
     private static Exchange importing(String file) {
