@@ -18,8 +18,7 @@ record SecretOverwriteGuard(RetryDetector retries) {
 
     /**
      * The same write, in which the listed secrets are expected to be absent. Unlike a check, an expectation also covers a
-     * secret
-     * that is created while this write is in progress.
+     * secret that is created while this write is in progress.
      */
     Write guarded(Write write, WriteContext context) {
         if (!isGuarded(write)) {

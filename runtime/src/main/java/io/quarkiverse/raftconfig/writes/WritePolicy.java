@@ -72,8 +72,7 @@ public enum WritePolicy {
     /** The application's own code may write what people may not. */
     private static Set<WriteRule> onlyOverHttp() {
         return EnumSet.of(KEY, IF_MATCH, IF_MATCH_FOR_SECRETS, REQUIRED_TRIAL, APPROVAL, PROPOSABLE, RIGHTS, REVEALABLE, DRIFT,
-                REMOVALS, OVERRIDES,
-                KNOWN_NAMES, USED_NAMES);
+                REMOVALS, OVERRIDES, KNOWN_NAMES, USED_NAMES);
     }
 
     public List<WriteRule> rulesFor(Write.Origin origin) {

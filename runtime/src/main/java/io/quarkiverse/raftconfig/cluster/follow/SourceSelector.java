@@ -33,9 +33,8 @@ final class SourceSelector {
     private static final int REFERRALS_MAX = 8;
     /**
      * The delay does not grow during this number of pauses after referrals. A follower picks a member at random, so it may
-     * reach
-     * a full one, such as the leader, several times in a row. Among a thousand followers, some would otherwise wait for 20
-     * seconds.
+     * reach a full one, such as the leader, several times in a row. Among a thousand followers, some would otherwise wait for
+     * 20 seconds.
      */
     private static final int SHORT_PAUSES_MAX = 10;
 

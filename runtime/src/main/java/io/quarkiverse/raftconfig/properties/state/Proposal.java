@@ -39,9 +39,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
  * %proposal-0123456789abcdef-until-10m.shop.discount-percent = 20
  * </pre>
  *
- * A rollback or another write can bring back, change or remove single ones of these properties. Then the seal no longer
- * matches,
- * and nobody can approve the rest, because it would have another author or lack a part.
+ * A rollback or another write can bring back, change or remove some of these properties. Then the seal no longer matches, and
+ * nobody can approve the rest, because it would have another author or lack a part.
  *
  * @param changes in the order of {@code stored}; null removes a property. Secrets are as in the state that was read
  * @param stored the names of the properties that store it

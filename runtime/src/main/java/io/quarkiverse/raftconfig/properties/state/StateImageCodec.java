@@ -20,8 +20,8 @@ import io.quarkiverse.raftconfig.Property;
 /**
  * Encodes and decodes a whole state, for snapshots and backups. If a change shows another time than the log's, the version is
  * 5, and keys, sessions and history have both times. Version 6 adds the former clusters, and 7 the {@link SecretMarks}. In
- * version 8, the history goes back further for some applications than for others. Version 9 adds the {@link
- * StoredCauses}. Versions before 0.2.0 read 4 only.
+ * version 8, the history goes back further for some applications than for others. Version 9 adds the
+ * {@link StoredCauses}. Versions before 0.2.0 read 4 only.
  * <p>
  * Canonical: equal states give equal bytes.
  */

@@ -122,8 +122,7 @@ public final class WatchCursor implements AutoCloseable {
 
     /**
      * The state from which {@link #next} has just made a snapshot or a change, for its causes. It is returned only once, so
-     * that
-     * an idle watch keeps no state alive. Not for a watch in clear text.
+     * that an idle watch keeps no state alive. Not for a watch in clear text.
      */
     public ClientVisibleState takeStateOfEvent() {
         ClientVisibleState state = Objects.requireNonNull(stateOfEvent);

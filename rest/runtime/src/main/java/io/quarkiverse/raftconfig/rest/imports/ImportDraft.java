@@ -48,8 +48,7 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
  */
 record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff diff, List<Change> confirmed,
         Cause cause, @Nullable String comment, List<ImportDrift> drift, List<ImportDrift> overrides,
-        List<String> missingSecrets,
-        List<String> keptSecrets) {
+        List<String> missingSecrets, List<String> keptSecrets) {
 
     private static final Cause WITHOUT_SOURCE = Cause.of(Cause.Kind.IMPORT);
 
@@ -95,8 +94,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         List<String> keptSecrets = options.keepsSecrets() ? secrets.kept(options::covers, diff.changes()) : List.of();
         if (marks == null) {
             return new ImportDraft(file, table, diff, List.of(), WITHOUT_SOURCE, file.request().comment(), List.of(), overrides,
-                    missing,
-                    keptSecrets);
+                    missing, keptSecrets);
         }
         // An import also keeps the drift of a property that it skips, and the next import must find it again.
         Set<String> written = diff.changes().stream().map(Change::name).collect(Collectors.toSet());

@@ -91,8 +91,7 @@ final class WebhookEvents {
             // The comment and the cause of the revision have the reason, which may name another application.
             Revision asPlanned = new Revision(number, dropped.get(0).by(), revision.at(), dropped.get(0).comment(), List.of());
             return event(EventType.PLAN_DROPPED, asPlanned, Cause.of(cause.kind()),
-                    dropped.stream().map(PlannedChange::name).toList(), "history",
-                    null);
+                    dropped.stream().map(PlannedChange::name).toList(), "history", null);
         }
         return null;
     }
