@@ -36,7 +36,7 @@ public final class ApprovalWrite extends WriteKind {
         return proposalRevision;
     }
 
-    /** A proposal does not store which kind of write has made it. */
+    /** The proposal may be that of a rollback. */
     @Override
     boolean mayBeRollback() {
         return true;

@@ -63,9 +63,8 @@ public record NextStartRule(ApplicationChecks values) {
     }
 
     /**
-     * A proposal does not store its kind. If it broke this rule when it was made, it is a rollback, because any other write
-     * would
-     * have been rejected.
+     * Whether the proposal broke this rule when it was made. Then it is a rollback, because any other write would have been
+     * rejected. This also works below the feature level that stores the cause of a proposal.
      */
     public boolean isProposedRollback(long proposal, List<Change> changes, boolean isTemporary, DecryptedState state) {
         DecryptedState own = state.reaches(proposal) ? state
