@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 
-/** The role of a node that has the log, and votes or is to vote. */
+/** The role of a node that has the log: a voter or a learner. */
 record MemberRole(MemberNode node) implements NodeRole {
     @Override
     public void ifMember(Consumer<MemberNode> job) {

@@ -127,7 +127,10 @@ final class CheckRequests {
                 && !outcome.succeeded();
     }
 
-    /** That of the policy, with two exceptions for an undo. The undo of a follower arrives as a change. */
+    /**
+     * What the applications are asked. An undo that restores a whole earlier state may prevent a start, so only its types are
+     * checked. The undo of a follower arrives as a change, and gets the topic of an undo here.
+     */
     private static CheckRequest.Topic topic(Write write, WriteContext context) {
         if (UndoWrite.restoresState(write, context)) {
             return CheckRequest.Topic.TYPES;

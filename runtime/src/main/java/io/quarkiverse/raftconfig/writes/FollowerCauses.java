@@ -17,8 +17,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
- * Decides on a member which cause the write of a follower gets. A follower may be faulty or compromised, so it can't name a
- * cause that says more than its caller could: anybody who may write can import a file, or go back to earlier values.
+ * Decides on a member which cause the write of a follower gets. A follower may be faulty or compromised, so the member accepts
+ * only an import, which anybody who may write can make, and a rollback or an undo that the history confirms.
  */
 final class FollowerCauses {
     private static final Set<Detail> OF_IMPORTS = Set.of(Detail.SOURCE, Detail.COMMIT, Detail.COUNT);

@@ -24,7 +24,7 @@ public final class ImportWrite extends ListedChangesWrite {
         return true;
     }
 
-    /** Older exports have them. */
+    /** The exports of earlier versions contain plans. */
     @Override
     boolean mayListPlans() {
         return true;

@@ -39,7 +39,7 @@ public record RequiredTrials(WriteValidator validator) {
         return exempted(write).isEmpty() ? write : AdminExemption.FROM_TRIAL.noted(write);
     }
 
-    /** Includes the names whose values are not new, because a retry must be the same write. */
+    /** The names whose trial is left out. Unchanged values count too, so that a retry gets the same comment. */
     private List<String> exempted(Write write) {
         return !write.is(Write.Option.WITHOUT_TRIAL) || !validator.names().haveTrials() ? List.of()
                 : write.changes().stream().map(Change::name).filter(validator::needsTrial).distinct().toList();

@@ -111,7 +111,7 @@ record RuleChecks(WriteValidator validator, SecretReaders secretReaders, RetryDe
         new RequiredTrials(validator).check(write, context.visible());
     }
 
-    /** The limit for the reason also counts the words that a skipped trial adds to it. */
+    /** A skipped trial adds words to the comment, and these count towards the limit of its length. */
     void checkApproval() {
         new RequiredApprovals(validator.names()).check(new RequiredTrials(validator).withExemption(write));
     }

@@ -53,8 +53,7 @@ public record StoredSecrets(RetryingNodeClient nodeClient, WriteValidator valida
     }
 
     /**
-     * Fails with a {@link RejectedWrite} if {@code secrets.key} is not set, or can't be used yet.
-     * Fails with a {@link RejectedWrite} if an application lacks it.
+     * Fails with a {@link RejectedWrite} if {@code secrets.key} is not set or can't be used yet, or if an application lacks it.
      *
      * @param by the caller; empty if unknown
      */

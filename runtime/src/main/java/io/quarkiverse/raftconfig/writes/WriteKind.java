@@ -105,7 +105,10 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
         return true;
     }
 
-    /** {@link WriteRule#CONDITIONS}: by default for a plan and for a guarded secret, which would use up their key. */
+    /**
+     * {@link WriteRule#CONDITIONS}. By default only a write that plans a change or has a {@link SecretOverwriteGuard} is
+     * checked, because its failure in the log would use up its idempotency key.
+     */
     void checkConditions(Write write, WriteContext context) {
         if (!write.schedule().isNow() || SecretOverwriteGuard.guards(write)) {
             WriteErrors.throwIfRejected(context.preview(write.transaction()), write.transaction());
@@ -162,7 +165,7 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
 
     // Its lines in the audit log.
 
-    /** False if its caller writes the line. */
+    /** False if the caller of the {@link Writer} writes the audit log itself. */
     boolean isAudited() {
         return true;
     }

@@ -33,7 +33,7 @@ public sealed interface FollowInput {
     }
 
     /**
-     * The source has sent a step of a trial. The node stays with it for now, because a move would look like a lost instance.
+     * The source has sent a step of a trial. The node keeps this source, because a move would look like a lost instance.
      */
     record TrialInProgress() implements FollowInput {
     }

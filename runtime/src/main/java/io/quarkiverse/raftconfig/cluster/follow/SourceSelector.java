@@ -57,7 +57,7 @@ final class SourceSelector {
     private long dialAtMillis;
     private long lastLink;
     private @Nullable String lastDialled;
-    /** From when a node without a state accepts one that nobody confirms. The wait begins when it first meets such a source. */
+    /** From when a node without a state accepts unconfirmed values. The wait begins at the first candidate with them. */
     private long acceptsAgedAtMillis = Long.MAX_VALUE;
 
     SourceSelector(FollowSettings settings, FollowedState state, RandomGenerator random, Consumer<FollowEffects.Dial> dial,

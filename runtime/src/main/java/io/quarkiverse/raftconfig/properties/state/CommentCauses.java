@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
  * Derives the {@link Cause} of a revision that was made before causes were stored. No other class reads a comment to find out
  * what happened.
  * <p>
- * Anybody could write these comments by hand. Where the changes of a revision can confirm its comment, they must.
+ * Anybody could write these comments by hand. So the changes of a revision are checked too, where they can confirm it.
  */
 final class CommentCauses {
     private static final String APPROVED = "proposed by ";

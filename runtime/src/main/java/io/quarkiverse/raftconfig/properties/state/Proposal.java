@@ -227,7 +227,7 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
         if (retired != null) {
             return Cause.of(Cause.Kind.RETIREMENT).with(Cause.Detail.APPLICATION, retired);
         }
-        // The comment of an earlier proposal may look like that of the leader.
+        // Below feature level 9, the author's comment may look like that of a plan step, which nobody can propose.
         return named.isPlanStep() ? Cause.CHANGE : named;
     }
 

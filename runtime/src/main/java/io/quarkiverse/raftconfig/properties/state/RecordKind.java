@@ -64,7 +64,7 @@ public abstract sealed class RecordKind permits RecordKind.PropertyKind, Plan.Pl
 
     /** What a follower gets that has a token for one application. Other followers get the whole state. */
     enum ForFollowers {
-        /** The follower gets it, and may write it, if that holds for its property. */
+        /** The follower gets the record if it gets its property, and may write the record if it may write the property. */
         AS_PROPERTY,
         WITHHELD
     }
@@ -190,7 +190,7 @@ public abstract sealed class RecordKind permits RecordKind.PropertyKind, Plan.Pl
         return false;
     }
 
-    /** As {@link Owner#OF_PROPERTY}. */
+    /** Whether this is the kind of properties, or of records about one property, such as plans. */
     public final boolean isAboutProperty() {
         return owner == Owner.OF_PROPERTY;
     }

@@ -54,7 +54,7 @@ public sealed interface StampedCommand extends Command permits Transaction, Roll
         return Objects.requireNonNullElse(stamp().cause(), Cause.CHANGE);
     }
 
-    /** The same, on its way to the leader. A change needs no cause, so every version can read such a command. */
+    /** The same, with the cause that the sender names. A plain change is sent without one, so every version can read it. */
     default StampedCommand causedBy(Cause cause) {
         return stamped(stamp().causedBy(cause.equals(Cause.CHANGE) ? null : cause));
     }

@@ -60,7 +60,7 @@ public final class StoreCapacity {
             this.bytes = Math.max(0, bytes);
         }
 
-        /** The claim for two ways, of which an unknown one will be applied. */
+        /** A claim that covers both, because it is not known yet which of the two will be applied. */
         private static Claim larger(Claim one, Claim other) {
             Claim larger = new Claim(Math.max(one.properties, other.properties), Math.max(one.bytes, other.bytes));
             larger.byApplication.putAll(one.byApplication);

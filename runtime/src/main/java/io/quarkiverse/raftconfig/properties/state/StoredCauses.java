@@ -17,8 +17,8 @@ import io.quarkiverse.raftconfig.Revision;
  * The {@link Cause} of each revision since the cluster has reached the feature level that stores causes. Immutable.
  * <p>
  * A cause is needed while the history has its revision, or while a current or an earlier property is from that revision. So the
- * source of an import is known however short the history is. Only the needed causes are encoded, so it is not part of the
- * format when a node forgets the others.
+ * source of an import is known however short the history is. Only the needed causes are encoded, so each node may forget
+ * the others at any time.
  *
  * @param first the first revision with a stored cause; 0 for none
  * @param byRevision without {@link Cause#CHANGE}, which is the most common cause
