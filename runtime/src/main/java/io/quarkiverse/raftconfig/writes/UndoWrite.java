@@ -51,13 +51,10 @@ final class UndoWrite extends ListedChangesWrite {
      * With later changes, it produces a state that never existed.
      */
     static boolean restoresState(Write write, WriteContext context) {
-        if (!mayBeUndo(write)) {
+        if (!isUndo(write, context)) {
             return false;
         }
         DecryptedState state = context.decrypted();
-        if (!isUndo(write.transaction(), state)) {
-            return false;
-        }
         List<Change> changes = write.transaction().changes();
         long before = Objects.requireNonNull(lastRevisionOf(changes.get(0).name(), state)).revision() - 1;
         Set<String> undone = changes.stream().map(Change::name).collect(Collectors.toSet());
