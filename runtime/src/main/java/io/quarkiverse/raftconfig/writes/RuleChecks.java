@@ -103,14 +103,6 @@ record RuleChecks(WriteValidator validator, SecretReaders secretReaders, RetryDe
         }
     }
 
-    void requireIfMatchForSecrets() {
-        new SecretOverwriteGuard(retries).check(write, context);
-    }
-
-    void checkRequiredTrial() {
-        new RequiredTrials(validator).check(write, context.visible());
-    }
-
     /** A skipped trial adds words to the comment, and these count towards the limit of its length. */
     void checkApproval() {
         new RequiredApprovals(validator.names()).check(new RequiredTrials(validator).withExemption(write));

@@ -13,9 +13,9 @@ public enum WriteRule {
     /** A file is imported only with {@code If-Match}. */
     IF_MATCH(Stage.BEFORE_READ, RuleChecks::requireIfMatch),
     /** A rollback overwrites secrets only with {@code If-Match}. Listed changes get a {@link SecretOverwriteGuard} instead. */
-    IF_MATCH_FOR_SECRETS(Stage.BEFORE_READ, RuleChecks::requireIfMatchForSecrets),
+    IF_MATCH_FOR_SECRETS(Stage.BEFORE_READ, it -> new SecretOverwriteGuard(it.retries()).check(it.write(), it.context())),
     /** New values of {@code names.trial} have a trial, or an administrator gives a reason. */
-    REQUIRED_TRIAL(Stage.BEFORE_READ, RuleChecks::checkRequiredTrial),
+    REQUIRED_TRIAL(Stage.BEFORE_READ, it -> new RequiredTrials(it.validator()).check(it.write(), it.context().visible())),
     /** Only an administrator who gives a reason can leave out the approval that {@code names.approval} requires. */
     APPROVAL(Stage.BEFORE_READ, RuleChecks::checkApproval),
     /** Clients don't write the properties that store plans and proposals. */
