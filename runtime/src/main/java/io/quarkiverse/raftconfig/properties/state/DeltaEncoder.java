@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -143,7 +144,9 @@ public final class DeltaEncoder {
         hasCauses = sendsCauses && newest.hasStoredCauses();
         Consumer<StateWriter> head = out -> out.u8(version).u8(kind);
         if (hasCauses) {
-            head = causes(needsAll ? newest.neededCauses() : newest.causes.only(revision), needsAll).andThen(head);
+            // An empty step skips the revisions of other applications, whose causes the follower must not get.
+            Set<Long> added = kind == EMPTY ? Set.of() : Set.of(revision);
+            head = causes(needsAll ? newest.neededCauses() : newest.causes.among(added), needsAll).andThen(head);
         }
         pieces = Stream.concat(Stream.of(head), content).iterator();
         base = newest;

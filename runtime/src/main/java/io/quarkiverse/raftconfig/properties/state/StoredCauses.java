@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.Revision;
  * @param first the first revision with a stored cause; 0 for none
  * @param byRevision without {@link Cause#CHANGE}, which is the most common cause
  * @param neededBefore the size after the last search for causes that are no longer needed
- * @param hidesDropReasons as in {@link #withoutDropReasons}
+ * @param hidesDropReasons as in {@link #forHolder}
  */
 record StoredCauses(long first, TreePMap<Long, Cause> byRevision, int neededBefore, boolean hidesDropReasons) {
 
@@ -56,14 +56,12 @@ record StoredCauses(long first, TreePMap<Long, Cause> byRevision, int neededBefo
         return new StoredCauses(first, byRevision.plusAll(later.byRevision), neededBefore, false);
     }
 
-    /** The same for the holder of a token, because the reason for which a plan was dropped may name another application. */
-    StoredCauses withoutDropReasons() {
-        return new StoredCauses(first, byRevision, neededBefore, true);
-    }
-
-    /** Only the cause of {@code revision}. */
-    StoredCauses only(long revision) {
-        return among(Set.of(revision));
+    /**
+     * The same for the holder of a token, whose state is at {@code revision}. Later revisions may be those of other
+     * applications, and the reason for which a plan was dropped may name one.
+     */
+    StoredCauses forHolder(long revision) {
+        return new StoredCauses(first, byRevision.headMap(revision, true), neededBefore, true);
     }
 
     /** Forgets the causes that are no longer needed, if many were added since the last time. */
@@ -88,7 +86,8 @@ record StoredCauses(long first, TreePMap<Long, Cause> byRevision, int neededBefo
         return among(needed);
     }
 
-    private StoredCauses among(Set<Long> revisions) {
+    /** Only the causes of these {@code revisions}. */
+    StoredCauses among(Set<Long> revisions) {
         SortedMap<Long, Cause> kept = new TreeMap<>();
         revisions.stream().filter(byRevision::containsKey).forEach(it -> kept.put(it, find(it)));
         return new StoredCauses(first, TreePMap.fromSortedMap(kept), kept.size(), false);

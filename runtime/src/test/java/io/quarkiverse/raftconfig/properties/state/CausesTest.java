@@ -230,24 +230,56 @@ class CausesTest {
         store.apply(store.dueAt(50).dropped("billing rejects it").transaction());
 
         // when the holder gets its state
-        ScopeProjection projection = new ScopeProjection(new TokenScope("orders", List.of("prod"), "00000000", true),
-                new ScopeProjection.Secrets() {
-                    @Override
-                    public @Nullable String valueOf(Property stored) {
-                        return null;
-                    }
-
-                    @Override
-                    public boolean isSecret(Property stored) {
-                        return false;
-                    }
-                }, store.published());
-        PublishedState holder = step(new DeltaEncoder(true, true), projection.state(), null);
+        PublishedState holder = step(new DeltaEncoder(true, true), ofOrders(store.published()), null);
 
         // then
         assertThat(holder.causes.byRevision())
                 .isEqualTo(Map.of(3L, Cause.of(Kind.PLAN_DROP).with(Detail.REASON, ScopeProjection.HIDDEN_REASON)));
         assertThat(holder.visible().findRevision(3).comment()).doesNotContain("billing");
+    }
+
+    @Test
+    void theHolderOfATokenGetsNoCauseWithTheNumberOfAnotherRevision() {
+        // given a holder that has its state
+        store.withCauses().write(put("%orders.fee", "1"));
+        DeltaEncoder encoder = new DeltaEncoder(true, true);
+        PublishedState first = step(encoder, ofOrders(store.published()), null);
+
+        // when it learns the number of an import of another application
+        store.apply(byAnn(put("%billing.fee", "1")).causedBy(IMPORT));
+        PublishedState holder = step(encoder, ofOrders(store.published()), first);
+
+        // then
+        assertThat(holder.revision()).isEqualTo(2);
+        assertThat(holder.causes.byRevision()).isEmpty();
+    }
+
+    @Test
+    void theHolderOfATokenGetsNoCauseThatItsSourceHasInAdvance() {
+        // given a follower that catches up, and has got the causes of all revisions with its first step
+        store.withCauses().write(put("%orders.fee", "1"));
+        PublishedState behind = store.published();
+        store.apply(byAnn(put("%billing.fee", "1")).causedBy(IMPORT));
+
+        // when it serves a holder
+        PublishedState holder = step(new DeltaEncoder(true, true), ofOrders(behind.with(store.published().causes)), null);
+
+        // then
+        assertThat(holder.causes.byRevision()).isEmpty();
+    }
+
+    private static PublishedState ofOrders(PublishedState state) {
+        return new ScopeProjection(new TokenScope("orders", List.of("prod"), "00000000", true), new ScopeProjection.Secrets() {
+            @Override
+            public @Nullable String valueOf(Property stored) {
+                return null;
+            }
+
+            @Override
+            public boolean isSecret(Property stored) {
+                return false;
+            }
+        }, state).state();
     }
 
     @Test
