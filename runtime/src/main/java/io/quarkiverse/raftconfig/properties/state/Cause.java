@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * The bytes have the position of a {@link Kind} and of a {@link Detail} in its enum. So add new constants only at the end.
  *
  * @param details in the order of their constants
- * @param of what a proposal proposes, or what an approval makes; null for other kinds. It has no {@code of} itself
+ * @param of what a proposal proposes, what an approval makes, or the import that has stored a plan; otherwise null. It has no
+ *        {@code of} itself
  */
 public record Cause(Kind kind, Map<Detail, String> details, @Nullable Cause of) {
 
@@ -97,7 +98,7 @@ public record Cause(Kind kind, Map<Detail, String> details, @Nullable Cause of) 
         return new Cause(Kind.APPROVAL, Map.of(Detail.PROPOSER, proposer), this);
     }
 
-    /** What was proposed or approved; otherwise this cause. */
+    /** The cause {@link #of}, if there is one; otherwise this cause. */
     public Cause operation() {
         return Objects.requireNonNullElse(of, this);
     }

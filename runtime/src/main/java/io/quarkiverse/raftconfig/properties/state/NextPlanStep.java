@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.properties.state;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -67,10 +68,17 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
         }
         List<Change> changes = together.stream().flatMap(it -> made(it, state.find(it.change().name())).stream()).toList();
         Cause.Kind step = first.change().kind() == PlannedChange.Kind.BEGIN ? Cause.Kind.PLAN_BEGIN : Cause.Kind.PLAN_END;
-        var made = new Transaction(first.change().by(), Plans.comment(first.change()), null, changes).causedBy(Cause.of(step));
+        var made = new Transaction(first.change().by(), Plans.comment(first.change()), null, changes)
+                .causedBy(cause(step, first.change(), state));
         // The property may have been there in between. For former plans, only the revision of the whole store excludes that.
         boolean expectsAbsence = together.stream().anyMatch(it -> it.former() != null && it.former().expectsAbsence());
         return new NextPlanStep(first.change().kind(), expectsAbsence ? made.expecting(state.revision()) : made, null);
+    }
+
+    /** The step of an imported plan names that import, so that the next import does not take it for a change by hand. */
+    private static Cause cause(Cause.Kind step, PlannedChange plan, PublishedState state) {
+        Cause operation = state.visible().operationOf(plan);
+        return new Cause(step, Map.of(), operation.kind() == Cause.Kind.IMPORT ? operation : null);
     }
 
     /** Removes plans that were cancelled by a change of their property; null if there are none. Needs no values. */
@@ -107,7 +115,7 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
         PlannedChange first = durations.get(0).change();
         return new NextPlanStep(null, new Transaction(first.by(), first.comment(), null, durations.stream()
                 .flatMap(it -> Stream.of(Plans.done(it), new Change(it.shortened(now), it.value(), Expectation.none())))
-                .toList()).causedBy(Cause.of(Cause.Kind.PLAN_SHORTENING)), null);
+                .toList()).causedBy(cause(Cause.Kind.PLAN_SHORTENING, first, state)), null);
     }
 
     /** Of those that {@code included} accepts, the first and all from the same revision. */

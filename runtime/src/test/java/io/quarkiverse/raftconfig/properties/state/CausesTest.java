@@ -223,6 +223,21 @@ class CausesTest {
     }
 
     @Test
+    void aPlanThatWasImportedKeepsItsSourceWhenItBegins() {
+        // given an import that has stored a plan
+        store.withCauses().apply(Plans.planned(byAnn(put("fee", "1")), PlannedTime.at(TestStore.second(50)), null,
+                store.published(), false).causedBy(IMPORT));
+
+        // when the plan begins
+        store.apply(store.dueAt(50).transaction());
+
+        // then
+        ClientVisibleState state = store.published().visible();
+        assertThat(state.causeOf(2).kind()).isEqualTo(Kind.PLAN_BEGIN);
+        assertThat(state.operationOf(state.get("fee").orElseThrow())).isEqualTo(IMPORT);
+    }
+
+    @Test
     void theHolderOfATokenGetsOnlyItsOwnCausesAndNoReasonOfADrop() {
         // given an import of another application, and a dropped plan
         store.withCauses().apply(byAnn(put("%billing.fee", "1")).causedBy(IMPORT));
