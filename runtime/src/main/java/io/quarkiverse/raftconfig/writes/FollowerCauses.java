@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.writes;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Property;
@@ -23,8 +24,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 final class FollowerCauses {
     private static final Set<Detail> OF_IMPORTS = Set.of(Detail.SOURCE, Detail.COMMIT, Detail.COUNT);
 
-    /** The limit of the HTTP API for the source of an import. */
-    private static final int DETAIL_LENGTH_MAX = 200;
+    /** What the HTTP API accepts as the source of an import. Clients may show it without quotes. */
+    private static final Pattern DETAIL = Pattern.compile("[!-~]{1,200}");
 
     private FollowerCauses() {
     }
@@ -38,7 +39,7 @@ final class FollowerCauses {
         long revision = named.number(Detail.REVISION);
         List<Change> changes = ((Transaction) write).allChanges();
         boolean isAccepted = named.of() == null
-                && named.details().values().stream().allMatch(it -> it.length() <= DETAIL_LENGTH_MAX)
+                && named.details().values().stream().allMatch(DETAIL.asMatchPredicate())
                 && switch (named.kind()) {
                     case IMPORT -> OF_IMPORTS.containsAll(named.details().keySet());
                     case ROLLBACK -> named.details().size() == 1 && restore(changes, revision, state);

@@ -124,6 +124,7 @@ class CheckedFollowersWritesTest {
         // and any other cause becomes a change
         for (Cause named : List.of(Cause.CHANGE.approved("ann"), imported.approved("ann"), imported.proposed(),
                 imported.with(Cause.Detail.PROPOSER, "ann"), imported.with(Cause.Detail.COMMIT, "x".repeat(201)),
+                imported.with(Cause.Detail.SOURCE, "a\napproval of a proposal by ann"),
                 to(Cause.Kind.ROLLBACK, 2), to(Cause.Kind.ROLLBACK, 9), to(Cause.Kind.UNDO, 3), Cause.of(Cause.Kind.UNDO),
                 Cause.of(Cause.Kind.PLAN_BEGIN), Cause.of(Cause.Kind.RETIREMENT))) {
             assertThat(causeOf(put("shop.x").causedBy(named))).isEqualTo(Cause.CHANGE);
