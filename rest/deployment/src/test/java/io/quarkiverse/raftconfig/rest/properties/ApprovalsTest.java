@@ -121,7 +121,7 @@ class ApprovalsTest {
         by("ann").get(FEE).then().body("value", equalTo("5")).body("modifiedBy", equalTo("ben"))
                 .body("comment", equalTo("proposed by ann: Sale"));
         by("ann").get(FEE + "/history").then().body("revisions[0].cause",
- equalTo(Map.of("kind", "approval", "proposer", "ann", "of", Map.of("kind", "change"))));
+                equalTo(Map.of("kind", "approval", "proposer", "ann", "of", Map.of("kind", "change"))));
         by("ann").get(API + "proposals").then().body("proposals", empty());
         approve("ben", proposal).statusCode(412);
     }
@@ -491,7 +491,7 @@ class ApprovalsTest {
 
         by("rae").get(API + "revisions").then().body("revisions[0].proposal.event", equalTo("rejected"))
                 .body("revisions[0].cause", equalTo(Map.of("kind", "rejection", "proposer", "ann", "reason", "Late")))
-.body("revisions[0].proposal.by", equalTo("ann")).body("revisions[2].proposal.event", equalTo("proposed"))
+                .body("revisions[0].proposal.by", equalTo("ann")).body("revisions[2].proposal.event", equalTo("proposed"))
                 .body("revisions[2].proposal.names", hasItem("shop.fee"));
     }
 

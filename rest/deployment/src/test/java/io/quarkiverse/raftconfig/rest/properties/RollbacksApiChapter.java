@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
-import java.util.Map;
-import java.util.List;
 import static io.restassured.RestAssured.given;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
@@ -13,6 +11,9 @@ import static org.hamcrest.Matchers.hasKey;
 import static org.hamcrest.Matchers.hasSize;
 import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.oneOf;
+
+import java.util.List;
+import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
@@ -55,7 +56,7 @@ public class RollbacksApiChapter {
                 .body("properties.name", contains("undo.changed", "undo.removed")).body("properties.value", contains("1", "1"));
         given().get(ONE, "other.a").then().statusCode(200);
         given().get(V1 + "/revisions/{n}", revision).then().body("comment", equalTo("undone"))
-.body("cause", equalTo(Map.of("kind", "rollback", "revision", good)));
+                .body("cause", equalTo(Map.of("kind", "rollback", "revision", good)));
 
         // when nothing differs, then there is no new revision
         to(good, "undo.").post(ROLLBACKS).then().statusCode(200).body("revision", equalTo(revision))
@@ -88,7 +89,8 @@ public class RollbacksApiChapter {
         // when a transaction takes a later change back, then it is an undo
         int changed = put("caused.a", "2");
         given().contentType("application/json").body(Map.of("compare", List.of(Map.of("name", "caused.a", "revision", changed)),
-                "success", List.of(Map.of("name", "caused.a", "value", "1")))).post(V1 + "/transactions").then().statusCode(200);
+                "success", List.of(Map.of("name", "caused.a", "value", "1")))).post(V1 + "/transactions").then()
+                .statusCode(200);
         given().get(ONE + "/history", "caused.a").then().body("revisions[0].cause",
                 equalTo(Map.of("kind", "undo", "revision", changed)));
     }

@@ -55,7 +55,8 @@ public final class TlsContexts {
     private static final int SESSION_SECONDS = 7 * 24 * 3600 + 1;
 
     /**
-     * Java's AES-GCM is fast only after the optimizing compiler has compiled it. Until then, a large entry of the log would keep
+     * Java's AES-GCM is fast only after the optimizing compiler has compiled it. Until then, a large entry of the log would
+     * keep
      * the loop busy for seconds. ChaCha20 is up to six times faster in that state.
      */
     private static final String PREFERRED_CIPHER_SUITE = "TLS_CHACHA20_POLY1305_SHA256";
