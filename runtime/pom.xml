@@ -316,7 +316,8 @@
                                 <include>io/quarkiverse/raftconfig/sim/**</include>
                                 <include>io/quarkiverse/raftconfig/cluster/follow/GoldenFrames.class</include>
                                 <include>io/quarkiverse/raftconfig/writes/client/AnyThread.class</include>
-                                <include>io/quarkiverse/raftconfig/writes/client/*Node.class</include>
+                                <include>io/quarkiverse/raftconfig/writes/client/*Node*.class</include>
+                                <include>io/quarkiverse/raftconfig/runtime/settings/TestSettings*.class</include>
                                 <include>released/data-*-temporary-secret.zip</include>
                             </includes>
                             <excludes>
