@@ -173,9 +173,9 @@ class RestoreTest {
 
     @Test
     void aStateOfALaterFormatIsNotBegun() {
-        byte[] later = CommandCodec.encode(new RestorePart("r", 0, 1, 1, 1, new byte[] { 9 }));
+        byte[] later = CommandCodec.encode(new RestorePart("r", 0, 1, 1, 1, new byte[] { 10 }));
         assertThatThrownBy(() -> CommandCodec.decode(later)).isInstanceOf(MalformedStateException.class)
-                .hasMessageContaining("state of format version 9");
+                .hasMessageContaining("state of format version 10");
     }
 
     @Test
