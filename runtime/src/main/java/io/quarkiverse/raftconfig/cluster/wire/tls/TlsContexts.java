@@ -3,11 +3,9 @@ package io.quarkiverse.raftconfig.cluster.wire.tls;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -53,13 +51,6 @@ public final class TlsContexts {
      * resumed, and every new connection is checked by its certificate.
      */
     private static final int SESSION_SECONDS = 7 * 24 * 3600 + 1;
-
-    /**
-     * Java's AES-GCM is fast only after the optimizing compiler has compiled it. Until then, a large entry of the log would
-     * keep
-     * the loop busy for seconds. ChaCha20 is up to six times faster in that state.
-     */
-    private static final String PREFERRED_CIPHER_SUITE = "TLS_CHACHA20_POLY1305_SHA256";
 
     /** Of a handshake: the second one carries the certificate of the client (RFC 8446, 2). */
     private static final int ROUND_TRIPS = 2;
@@ -190,9 +181,6 @@ public final class TlsContexts {
         engine.setUseClientMode(client);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setProtocols(new String[] { VERSION });
-        // Only the order changes, so a suite that the JVM has disabled stays disabled.
-        parameters.setCipherSuites(Stream.of(parameters.getCipherSuites())
-                .sorted(Comparator.comparing(it -> !it.equals(PREFERRED_CIPHER_SUITE))).toArray(String[]::new));
         parameters.setApplicationProtocols(new String[] { protocol });
         if (!client) {
             parameters.setNeedClientAuth(true);
