@@ -68,8 +68,12 @@ final class EventEncoder {
         return bytes > SHARED_BYTES_MAX;
     }
 
+    /** An element of a list, with the comma before it. */
     private Buffer element(String kind, long revision, String name, Supplier<ObjectNode> view) {
-        return cached(kind + " " + revision + " " + name, () -> Buffer.buffer(Json.bytes(view.get())));
+        return cached(kind + " " + revision + " " + name, () -> {
+            byte[] json = Json.bytes(view.get());
+            return Buffer.buffer(1 + json.length).appendByte((byte) ',').appendBytes(json);
+        });
     }
 
     private Buffer cached(String key, Supplier<Buffer> encode) {
@@ -127,10 +131,13 @@ final class EventEncoder {
         private final Iterator<T> left;
         private final Function<T, Buffer> encode;
         private Buffer part;
-        private String separator = "";
+        private boolean isFirst = true;
         private boolean ended;
 
-        /** @param beginning the event up to the first element of its list */
+        /**
+         * @param beginning the event up to the first element of its list
+         * @param encode returns an element with the comma before it
+         */
         Parts(Buffer beginning, Iterator<T> elements, Function<T, Buffer> encode) {
             this.part = beginning;
             this.left = elements;
@@ -146,8 +153,13 @@ final class EventEncoder {
         public Buffer next() {
             Buffer now = part;
             while (left.hasNext() && now.length() < PART_BYTES) {
-                now.appendString(separator).appendBuffer(encode.apply(left.next()));
-                separator = ",";
+                Buffer element = encode.apply(left.next());
+                if (now.length() == 0 && element.length() >= PART_BYTES) {
+                    // A copy for each of many watches would keep the garbage collector busy.
+                    return element;
+                }
+                now.appendBuffer(isFirst ? element.slice(1, element.length()) : element);
+                isFirst = false;
             }
             ended = !left.hasNext();
             part = Buffer.buffer();

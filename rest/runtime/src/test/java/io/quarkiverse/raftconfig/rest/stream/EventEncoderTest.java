@@ -43,6 +43,19 @@ class EventEncoderTest {
                 "id: 100\nevent: change\ndata: " + PropertyViews.revision(revision, Cause.CHANGE, NameRules.DEFAULTS) + "\n\n");
     }
 
+    @Test
+    void allWatchesShareTheLargeElementsOfAChange() {
+        Revision revision = revision(10);
+        List<Buffer> first = new ArrayList<>();
+        List<Buffer> second = new ArrayList<>();
+
+        encoder.change(revision, Cause.CHANGE, PropertySelection.of("")).forEachRemaining(first::add);
+        encoder.change(revision, Cause.CHANGE, PropertySelection.of("")).forEachRemaining(second::add);
+
+        // The first part also has the beginning of the event.
+        assertThat(IntStream.range(1, 10)).allSatisfy(i -> assertThat(second.get(i)).isSameAs(first.get(i)));
+    }
+
     private static Revision revision(int changes) {
         return new Revision(changes, "", Instant.EPOCH, null,
                 IntStream.range(0, changes).mapToObj(i -> new PropertyChange("a" + i,
