@@ -81,7 +81,8 @@ final class UndoWrite extends ListedChangesWrite {
     }
 
     /**
-     * The cause of a write whose conditions guarantee that its properties are still as in {@code context}. A write of a secret is
+     * The cause of a write whose conditions guarantee that its properties are still as in {@code context}. A write of a secret
+     * is
      * always a change, because the cause "undo" would confirm that its caller has guessed the earlier value.
      */
     static Cause causeOf(Write write, WriteContext context) {

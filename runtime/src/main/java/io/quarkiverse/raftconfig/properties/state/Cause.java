@@ -117,6 +117,7 @@ public record Cause(Kind kind, Map<Detail, String> details, @Nullable Cause of) 
         return kind == Kind.PLAN_BEGIN || kind == Kind.PLAN_END || kind == Kind.PLAN_DROP || kind == Kind.PLAN_SHORTENING;
     }
 
+    @SuppressWarnings("EnumOrdinal") // CausesTest checks that the positions stay.
     void writeTo(StateWriter out) {
         out.u8(kind.ordinal()).all(details.entrySet(), (to, it) -> to.u8(it.getKey().ordinal()).string(it.getValue()))
                 .optional(of, (to, inner) -> inner.writeTo(to));

@@ -115,7 +115,8 @@ public final class ScopeProjection {
 
     private static PublishedState stateOf(PublishedState newest, PropertyTable table, IdempotencyTable keys, History history) {
         return new PublishedState(newest.repairs(), newest.lastApplied(), newest.timeMillis(), table,
-                keys, SessionTable.EMPTY, history, FormerClusters.NONE, SecretMarks.NONE, newest.causes.forHolder(newest.revision()));
+                keys, SessionTable.EMPTY, history, FormerClusters.NONE, SecretMarks.NONE,
+                newest.causes.forHolder(newest.revision()));
     }
 
     /** With the later revisions of {@code newest}, and without those that it has dropped. */

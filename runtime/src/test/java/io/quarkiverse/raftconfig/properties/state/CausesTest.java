@@ -250,7 +250,7 @@ class CausesTest {
         // then
         assertThat(holder.causes.byRevision())
                 .isEqualTo(Map.of(3L, Cause.of(Kind.PLAN_DROP).with(Detail.REASON, ScopeProjection.HIDDEN_REASON)));
-        assertThat(holder.visible().findRevision(3).comment()).doesNotContain("billing");
+        assertThat(requireNonNull(holder.visible().findRevision(3)).comment()).doesNotContain("billing");
     }
 
     @Test
