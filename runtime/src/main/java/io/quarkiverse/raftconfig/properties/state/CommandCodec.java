@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.properties.state;
 
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
+import java.util.Arrays;
+import java.util.function.Consumer;
 
 /** The bytes of a {@link Command}. The first is a version of {@link TransactionCodec}, or the type of another command. */
 public final class CommandCodec {
@@ -23,8 +23,7 @@ public final class CommandCodec {
     public static byte[] encode(Command command) {
         Cause cause = command instanceof StampedCommand write ? write.stamp().cause() : null;
         return cause == null ? withoutCause(command)
-                : StateWriter.toBytes(out -> out.u8(CAUSED).u8(CAUSED_VERSION).field(cause, (to, it) -> it.writeTo(to))
-                        .plain(withoutCause(command)));
+                : join(out -> cause.writeTo(out.u8(CAUSED).u8(CAUSED_VERSION)), withoutCause(command));
     }
 
     private static byte[] withoutCause(Command command) {
@@ -36,16 +35,24 @@ public final class CommandCodec {
             return StateWriter.toBytes(out -> out.u8(RESTORE_PART).u8(RESTORE_VERSION).string(part.restore).number(part.number)
                     .number(part.parts).number(part.properties).number(part.stateBytes).bytes(part.bytes));
         } else if (command instanceof SessionCommand sessionCommand) {
-            return StateWriter.toBytes(out -> out.u8(IN_SESSION).u8(SESSION_VERSION).number(sessionCommand.session())
-                    .number(sessionCommand.serial()).number(sessionCommand.begunAfter())
-                    .bytes(withoutCause(sessionCommand.write())));
+            byte[] write = withoutCause(sessionCommand.write());
+            return join(out -> out.u8(IN_SESSION).u8(SESSION_VERSION).number(sessionCommand.session())
+                    .number(sessionCommand.serial()).number(sessionCommand.begunAfter()).number(write.length), write);
         }
         throw new AssertionError("unhandled command: " + command);
     }
 
     private static byte[] withPrefix(String expectedPrefix, byte[] write) {
         return expectedPrefix.isEmpty() ? write
-                : StateWriter.toBytes(out -> out.u8(BELOW_PREFIX).u8(BELOW_PREFIX_VERSION).string(expectedPrefix).bytes(write));
+                : join(out -> out.u8(BELOW_PREFIX).u8(BELOW_PREFIX_VERSION).string(expectedPrefix).number(write.length), write);
+    }
+
+    /** Copies {@code write} only once, because it may have many megabytes. */
+    private static byte[] join(Consumer<StateWriter> head, byte[] write) {
+        byte[] start = StateWriter.toBytes(head);
+        byte[] all = Arrays.copyOf(start, start.length + write.length);
+        System.arraycopy(write, 0, all, start.length, write.length);
+        return all;
     }
 
     /** Its versions 1 to 4 have the stamps of the versions 2 to 5 of a transaction. */
@@ -73,12 +80,12 @@ public final class CommandCodec {
 
     /** As the other method, but also rejects more than {@code countMax} compares, or changes of one branch. */
     public static Command decode(byte[] bytes, int countMax) {
-        if (!hasCause(bytes)) {
-            return decodeWithoutCause(bytes, countMax);
+        ArraySlice rest = new ArraySlice(bytes);
+        if (rest.peek() != CAUSED) {
+            return decodeWithoutCause(rest, countMax);
         }
-        ByteArrayInputStream rest = new ByteArrayInputStream(bytes);
         Cause cause = readCause(rest);
-        if (decodeWithoutCause(rest.readAllBytes(), countMax) instanceof StampedCommand write) {
+        if (decodeWithoutCause(rest, countMax) instanceof StampedCommand write) {
             return write.stamped(write.stamp().causedBy(cause));
         }
         throw new MalformedStateException("a part of a restore has no cause");
@@ -89,11 +96,11 @@ public final class CommandCodec {
      * no cause, or a malformed one.
      */
     public static int causeLength(byte[] command) {
-        if (!hasCause(command)) {
+        ArraySlice rest = new ArraySlice(command);
+        if (rest.peek() != CAUSED) {
             return 0;
         }
         try {
-            ByteArrayInputStream rest = new ByteArrayInputStream(command);
             readCause(rest);
             return command.length - rest.available();
         } catch (MalformedStateException e) {
@@ -101,25 +108,20 @@ public final class CommandCodec {
         }
     }
 
-    private static boolean hasCause(byte[] command) {
-        return command.length > 0 && command[0] == CAUSED;
-    }
-
-    private static Cause readCause(InputStream command) {
+    private static Cause readCause(ArraySlice command) {
         StateReader in = new StateReader(command);
         in.u8();
         in.version("write with a cause", CAUSED_VERSION, CAUSED_VERSION);
         return Cause.readFrom(in);
     }
 
-    private static Command decodeWithoutCause(byte[] bytes, int countMax) {
-        int type = bytes.length == 0 ? 0 : bytes[0];
-        return switch (type) {
+    private static Command decodeWithoutCause(ArraySlice bytes, int countMax) {
+        return switch (bytes.peek()) {
             case RESTORE_PART -> StateReader.read("a part of a restore", bytes, CommandCodec::readPart);
             case ROLLBACK -> StateReader.read("a rollback", bytes, CommandCodec::readRollback);
-            case IN_SESSION -> StateReader.read("a write in a session", bytes, in -> readSessionCommand(in, countMax));
+            case IN_SESSION -> StateReader.read("a write in a session", bytes, in -> readSessionCommand(in, bytes, countMax));
             case BELOW_PREFIX ->
-                StateReader.read("a write with a condition for a prefix", bytes, in -> readBelowPrefix(in, countMax));
+                StateReader.read("a write with a condition for a prefix", bytes, in -> readBelowPrefix(in, bytes, countMax));
             default -> TransactionCodec.decode(bytes, countMax);
         };
     }
@@ -142,24 +144,24 @@ public final class CommandCodec {
                 in.number() - 1, "", in.number(), in.string());
     }
 
-    private static Command readBelowPrefix(StateReader in, int countMax) {
+    private static Command readBelowPrefix(StateReader in, ArraySlice bytes, int countMax) {
         in.u8();
         in.version("write with a condition for a prefix", BELOW_PREFIX_VERSION, BELOW_PREFIX_VERSION);
         String prefix = in.string();
-        byte[] write = in.bytes();
-        return write.length > 0 && write[0] == ROLLBACK
+        ArraySlice write = bytes.take(in.count());
+        return write.peek() == ROLLBACK
                 ? StateReader.read("a rollback", write, CommandCodec::readRollback).withExpectedPrefix(prefix)
                 : TransactionCodec.decode(write, countMax).withExpectedPrefix(prefix);
     }
 
-    private static SessionCommand readSessionCommand(StateReader in, int countMax) {
+    private static SessionCommand readSessionCommand(StateReader in, ArraySlice bytes, int countMax) {
         in.u8();
         in.version("write in a session", SESSION_VERSION, SESSION_VERSION);
         long session = in.number();
         long serial = in.number();
         long begunAfter = in.number();
-        byte[] write = in.bytes();
-        if (write.length == 0 || write[0] == IN_SESSION
+        ArraySlice write = bytes.take(in.count());
+        if (write.available() == 0 || write.peek() == IN_SESSION
                 || !(decodeWithoutCause(write, countMax) instanceof StampedCommand stamped)) {
             throw new MalformedStateException("what is in a session is neither a transaction nor a rollback");
         }

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.properties.state;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,7 +28,7 @@ final class StateReader {
      * @throws MalformedStateException if {@code bytes} are anything else, or more than that
      */
     static <T> T read(String what, byte[] bytes, Function<StateReader, T> reader) {
-        return read(what, new ByteArrayInputStream(bytes), reader);
+        return read(what, new ArraySlice(bytes), reader);
     }
 
     /** As the other method, for the rest of a stream. */
@@ -126,7 +125,8 @@ final class StateReader {
             return "";
         }
         String value = new String(bytes, StandardCharsets.UTF_8);
-        if (!Arrays.equals(value.getBytes(StandardCharsets.UTF_8), bytes)) {
+        // Java replaces each malformed sequence with this character. A valid text may have it too.
+        if (value.indexOf('\uFFFD') >= 0 && !Arrays.equals(value.getBytes(StandardCharsets.UTF_8), bytes)) {
             throw new MalformedStateException("a string is not UTF-8");
         }
         return value;

@@ -43,11 +43,11 @@ public final class TransactionCodec {
 
     /** @throws MalformedStateException if these are not the bytes of a transaction, all of them */
     public static Transaction decode(byte[] bytes) {
-        return decode(bytes, Integer.MAX_VALUE);
+        return decode(new ArraySlice(bytes), Integer.MAX_VALUE);
     }
 
     /** @param countMax of the compares, and of the changes of each branch */
-    static Transaction decode(byte[] bytes, int countMax) {
+    static Transaction decode(ArraySlice bytes, int countMax) {
         return StateReader.read("a transaction", bytes, in -> {
             Stamp stamp = readStamp(in, in.version("transaction", VERSION, VERSION_WITH_SECRECY));
             return new Transaction(stamp, in.string(), in.nullable(), in.nullable(), in.number() - 1, "",

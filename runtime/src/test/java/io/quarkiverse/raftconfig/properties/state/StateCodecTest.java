@@ -6,15 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
+
+import com.sun.management.ThreadMXBean;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
@@ -306,6 +310,34 @@ class StateCodecTest {
             assertThatThrownBy(() -> TransactionCodec.decode(HexFormat.of().parseHex(hex)))
                     .isInstanceOf(MalformedStateException.class);
         }
+    }
+
+    @Test
+    void aLargeCommandIsNotCopiedForEachOfItsWrappers() {
+        // given an import with a condition for a prefix, in a session, with a cause
+        List<Change> changes = IntStream.range(0, 100)
+                .mapToObj(i -> new Change("a" + i, "x".repeat(60_000), Expectation.none())).toList();
+        Command command = new SessionCommand(1, 2, 3,
+                new Transaction("ann", null, null, changes).expecting(4).withExpectedPrefix("a"))
+                .causedBy(Cause.of(Cause.Kind.IMPORT));
+        byte[] bytes = CommandCodec.encode(command);
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+        // when it is decoded
+        long before = threads.getCurrentThreadAllocatedBytes();
+        Command decoded = CommandCodec.decode(bytes);
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+
+        // then each value was copied twice: to its bytes, and to its string
+        assertThat(decoded).isEqualTo(command);
+        assertThat(allocated).isLessThan(3L * bytes.length);
+    }
+
+    @Test
+    void theReplacementCharacterIsValidText() {
+        Transaction write = new Transaction("\uFFFD", null, null, List.of(new Change("a", "1", Expectation.none())));
+
+        assertThat(TransactionCodec.decode(TransactionCodec.encode(write))).isEqualTo(write);
     }
 
     @Test
