@@ -75,10 +75,14 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
         return new NextPlanStep(first.change().kind(), expectsAbsence ? made.expecting(state.revision()) : made, null);
     }
 
-    /** The step of an imported plan names that import, so that the next import does not take it for a change by hand. */
+    /**
+     * The step of an imported plan names that import, so that the next import does not take it for a change by hand. An end does
+     * not, because it restores a value that somebody else may have written.
+     */
     private static Cause cause(Cause.Kind step, PlannedChange plan, PublishedState state) {
         Cause operation = state.visible().operationOf(plan);
-        return new Cause(step, Map.of(), operation.kind() == Cause.Kind.IMPORT ? operation : null);
+        boolean isImported = step != Cause.Kind.PLAN_END && operation.kind() == Cause.Kind.IMPORT;
+        return new Cause(step, Map.of(), isImported ? operation : null);
     }
 
     /** Removes plans that were cancelled by a change of their property; null if there are none. Needs no values. */

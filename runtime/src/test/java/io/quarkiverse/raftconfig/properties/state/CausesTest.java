@@ -238,6 +238,21 @@ class CausesTest {
     }
 
     @Test
+    void aValueThatReturnsAtTheEndOfAnImportedPlanIsNotOfThatImport() {
+        // given a value that was written by hand, and an import that replaces it for a while
+        store.withCauses().write(put("fee", "1"));
+        store.apply(Plans.planned(byAnn(put("fee", "2")), null, PlannedTime.at(TestStore.second(50)), store.published(), false)
+                .causedBy(IMPORT));
+
+        // when the plan ends
+        store.apply(store.dueAt(50).transaction());
+
+        // then
+        ClientVisibleState state = store.published().visible();
+        assertThat(state.operationOf(state.get("fee").orElseThrow())).isEqualTo(Cause.of(Kind.PLAN_END));
+    }
+
+    @Test
     void theHolderOfATokenGetsOnlyItsOwnCausesAndNoReasonOfADrop() {
         // given an import of another application, and a dropped plan
         store.withCauses().apply(byAnn(put("%billing.fee", "1")).causedBy(IMPORT));

@@ -3153,7 +3153,7 @@ components:
         reason: {type: string, description: 'For a `rejection`, a `withdrawal` and a `plan-drop`, if there is one.'}
         of:
           type: object
-          description: 'For a `proposal` and an `approval`, the cause of what was proposed, such as `{"kind": "rollback", "revision": 3}`. For the step of a plan that was imported, that import. It has no `of` itself.'
+          description: 'For a `proposal` and an `approval`, the cause of what was proposed, such as `{"kind": "rollback", "revision": 3}`. For the begin or the shortening of a plan that was imported, that import. It has no `of` itself.'
     RaftConfigByLeader:
       type: boolean
       description: '`true` if the leader has written it for a plan, otherwise missing. Then `by` is who planned it.'
