@@ -22,8 +22,8 @@ public final class ChangeWrite extends ListedChangesWrite {
     @Override
     Cause cause(Write write, WriteContext context) {
         long expected = write.transaction().expectedRevision();
-        boolean isUnchanged = expected != Transaction.ANY_REVISION && expected <= context.whole().revision();
-        return isUnchanged && write.schedule().isNow() && write.transaction().compares().isEmpty()
+        boolean expectsKnownRevision = expected != Transaction.ANY_REVISION && expected <= context.whole().revision();
+        return expectsKnownRevision && write.schedule().isNow() && write.transaction().compares().isEmpty()
                 ? UndoWrite.causeOf(write, context)
                 : Cause.CHANGE;
     }

@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 final class FollowerCauses {
     private static final Set<Detail> OF_IMPORTS = Set.of(Detail.SOURCE, Detail.COMMIT, Detail.COUNT);
 
-    /** What the HTTP API accepts as the source of an import. Clients may show it without quotes. */
+    /** Printable ASCII without blanks, because clients may show a detail without quotes. */
     private static final Pattern DETAIL = Pattern.compile("[!-~]{1,200}");
 
     private FollowerCauses() {

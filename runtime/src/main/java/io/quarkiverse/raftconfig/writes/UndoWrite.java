@@ -81,9 +81,9 @@ final class UndoWrite extends ListedChangesWrite {
     }
 
     /**
-     * The cause of a write whose conditions guarantee that its properties are still as in {@code context}. A write of a secret
-     * is
-     * always a change, because the cause "undo" would confirm that its caller has guessed the earlier value.
+     * The cause of a write whose conditions guarantee that its properties are still as in {@code context}.
+     * <p>
+     * A write of a secret is always a change. The cause "undo" would confirm that its caller has guessed the earlier value.
      */
     static Cause causeOf(Write write, WriteContext context) {
         Revision undone = undoneBy(write.changes(), context.whole().visible());

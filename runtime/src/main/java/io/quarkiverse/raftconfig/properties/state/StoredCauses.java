@@ -57,8 +57,8 @@ record StoredCauses(long first, TreePMap<Long, Cause> byRevision, int neededBefo
     }
 
     /**
-     * The same for the holder of a token, whose state is at {@code revision}. Later revisions may be those of other
-     * applications, and the reason for which a plan was dropped may name one.
+     * The same for the holder of a token. It leaves out the causes after {@code revision}, and hides why plans were dropped.
+     * Both may name other applications.
      */
     StoredCauses forHolder(long revision) {
         return new StoredCauses(first, byRevision.headMap(revision, true), neededBefore, true);

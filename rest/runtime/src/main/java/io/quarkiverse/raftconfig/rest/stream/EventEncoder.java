@@ -155,7 +155,7 @@ final class EventEncoder {
             while (left.hasNext() && now.length() < PART_BYTES) {
                 Buffer element = encode.apply(left.next());
                 if (now.length() == 0 && element.length() >= PART_BYTES) {
-                    // A copy for each of many watches would keep the garbage collector busy.
+                    // Returns the cached buffer itself, because a copy for each watch would keep the garbage collector busy.
                     return element;
                 }
                 now.appendBuffer(isFirst ? element.slice(1, element.length()) : element);
