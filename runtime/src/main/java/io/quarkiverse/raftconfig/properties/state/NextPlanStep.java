@@ -76,8 +76,9 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
     }
 
     /**
-     * The step of an imported plan names that import, so that the next import does not take it for a change by hand. An end does
-     * not, because it restores a value that somebody else may have written.
+     * The step of an imported plan names that import, so that the next import does not take it for a change by hand.
+     * <p>
+     * An end does not name it, because it restores a value that somebody else may have written.
      */
     private static Cause cause(Cause.Kind step, PlannedChange plan, PublishedState state) {
         Cause operation = state.visible().operationOf(plan);
