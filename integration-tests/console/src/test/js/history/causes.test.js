@@ -28,6 +28,7 @@ test('the comment of a rollback does not repeat its mark', () => {
 
     assert.equal(shown('Rollback to revision 3'), null);
     assert.equal(shown('Rollback to revision 3: wrong text'), 'wrong text');
+    assert.equal(shown('without approval: Rollback to revision 3: why'), 'without approval: why');
     assert.equal(shown('wrong text'), 'wrong text');
     assert.equal(shown('Rollback to revision 30'), 'Rollback to revision 30');
 });

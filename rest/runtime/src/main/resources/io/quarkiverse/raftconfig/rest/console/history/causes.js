@@ -60,9 +60,12 @@ export function rollbackComment(toRevision, why) {
  * @param {{ comment: string | null, cause?: Cause }} made
  */
 export function shownComment({ comment, cause }) {
-    const repeated = cause?.kind === 'rollback' ? rollbackComment(cause.revision ?? 0) : undefined;
-    if (repeated === undefined || comment === null) {
+    const operation = operationOf(cause);
+    if (operation?.kind !== 'rollback' || comment === null) {
         return comment;
     }
-    return comment === repeated ? null : comment.startsWith(`${repeated}: `) ? comment.slice(repeated.length + 2) : comment;
+    // An approval or an exemption may stand in front of these words.
+    const repeated = rollbackComment(operation.revision ?? 0);
+    const rest = comment.split(': ').filter((part) => part !== repeated);
+    return rest.join(': ') || null;
 }
