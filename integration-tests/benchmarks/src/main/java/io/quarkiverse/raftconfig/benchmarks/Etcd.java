@@ -161,7 +161,7 @@ final class Etcd implements Subject {
 
     private JsonObject status(int node) {
         return client.request(HttpMethod.POST, clientPorts.get(node), "127.0.0.1", "/v3/maintenance/status")
-                .compose(request -> request.send("{}")).compose(response -> response.body())
+                .compose(request -> request.send("{}").compose(HttpLoad::acknowledged))
                 .map(body -> new JsonObject(body)).toCompletionStage().toCompletableFuture().join();
     }
 
@@ -171,8 +171,9 @@ final class Etcd implements Subject {
 
     private static CompletionStage<?> post(HttpClient client, int port, String path, JsonObject body) {
         return client.request(HttpMethod.POST, port, "127.0.0.1", path)
-                .compose(request -> request.putHeader("Content-Type", "application/json").send(body.encode()))
-                .compose(HttpLoad::acknowledged).toCompletionStage();
+                .compose(request -> request.putHeader("Content-Type", "application/json").send(body.encode())
+                        .compose(HttpLoad::acknowledged))
+                .toCompletionStage();
     }
 
     private static String base64(String text) {

@@ -77,7 +77,7 @@ final class EtcdWatchers implements AutoCloseable {
 
         void start() {
             call((node + stride) % Subject.NODES, "Maintenance/Status")
-                    .compose(request -> request.send(framed(Buffer.buffer()))).compose(response -> response.body())
+                    .compose(request -> request.send(framed(Buffer.buffer())).compose(HttpLoad::acknowledged))
                     .onSuccess(status -> watch()).onFailure(created::completeExceptionally);
             created.orTimeout(1, TimeUnit.MINUTES).join();
         }
@@ -93,8 +93,8 @@ final class EtcdWatchers implements AutoCloseable {
             unread = Buffer.buffer();
             call(node, "Watch/Watch").compose(request -> {
                 request.setChunked(true).write(framed(nested(CREATE_REQUEST, create)));
-                return request.response();
-            }).compose(response -> response.handler(this::received).end()).onComplete(ended -> {
+                return request.response().compose(response -> response.handler(this::received).end());
+            }).onComplete(ended -> {
                 if (!isClosed) {
                     node = (node + stride) % Subject.NODES;
                     watch();

@@ -8,6 +8,7 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
@@ -52,8 +53,7 @@ final class HttpLoad implements AutoCloseable {
 
     static CompletionStage<?> put(HttpClient client, int port, String name, String value) {
         return client.request(HttpMethod.PUT, port, "127.0.0.1", "/raft-config/v1/properties/" + name)
-                .compose(request -> request.putHeader("Content-Type", "text/plain").send(value))
-                .compose(HttpLoad::acknowledged)
+                .compose(request -> request.putHeader("Content-Type", "text/plain").send(value).compose(HttpLoad::acknowledged))
                 .toCompletionStage();
     }
 
@@ -62,7 +62,11 @@ final class HttpLoad implements AutoCloseable {
                 .compose(request -> request.send().compose(HttpLoad::acknowledged)).toCompletionStage();
     }
 
-    static Future<?> acknowledged(HttpClientResponse response) {
+    /**
+     * Returns the body. Compose this with the future of {@code send}, in the same callback. If the calling thread adds it to the
+     * outer chain, the response may have ended by then, and the body never arrives.
+     */
+    static Future<Buffer> acknowledged(HttpClientResponse response) {
         return response.body().map(body -> {
             if (response.statusCode() / 100 != 2) {
                 throw new IllegalStateException(response.statusCode() + " " + body);
