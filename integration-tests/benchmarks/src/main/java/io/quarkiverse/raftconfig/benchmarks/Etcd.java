@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -141,13 +143,18 @@ final class Etcd implements Subject {
             post(client, httpPort(node), "/v3/kv/deleterange",
                     new JsonObject().put("key", base64("\0")).put("range_end", base64("\0"))).toCompletableFuture().join();
         }
-        List<JsonObject> puts = values.entrySet().stream().map(it -> new JsonObject().put("requestPut",
-                new JsonObject().put("key", base64(it.getKey())).put("value", base64(it.getValue())))).toList();
-        for (int first = 0; first < puts.size(); first += OPERATIONS_MAX) {
-            post(client, httpPort(node), "/v3/kv/txn",
-                    new JsonObject().put("success", puts.subList(first, Math.min(puts.size(), first + OPERATIONS_MAX))))
+        List<Map.Entry<String, String>> all = List.copyOf(values.entrySet());
+        for (int first = 0; first < all.size(); first += OPERATIONS_MAX) {
+            transaction(client, httpPort(node), all.subList(first, Math.min(all.size(), first + OPERATIONS_MAX)))
                     .toCompletableFuture().join();
         }
+    }
+
+    /** Sets all values in one revision. */
+    static CompletionStage<?> transaction(HttpClient client, int port, Collection<Map.Entry<String, String>> values) {
+        List<JsonObject> puts = values.stream().map(it -> new JsonObject().put("requestPut",
+                new JsonObject().put("key", base64(it.getKey())).put("value", base64(it.getValue())))).toList();
+        return post(client, port, "/v3/kv/txn", new JsonObject().put("success", puts));
     }
 
     private static String url(int port) {

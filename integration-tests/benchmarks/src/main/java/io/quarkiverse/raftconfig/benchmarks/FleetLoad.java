@@ -35,21 +35,19 @@ final class FleetLoad {
 
     private final Path storeJar;
     private final Path directory;
-    private final List<String> jvm;
     private final PrintStream out;
     private final List<Replica> serving = new ArrayList<>();
     private final List<FollowerNode> nodes = new ArrayList<>();
 
-    FleetLoad(Path storeJar, Path directory, List<String> jvm, PrintStream out) {
+    FleetLoad(Path storeJar, Path directory, PrintStream out) {
         this.storeJar = storeJar.toAbsolutePath();
         this.directory = directory.toAbsolutePath();
-        this.jvm = jvm;
         this.out = out;
     }
 
     /** @param sizes numbers of followers, the smallest first */
     void measure(List<Integer> sizes) throws IOException {
-        try (ReadyMadeStore store = ReadyMadeStore.start(storeJar, directory, jvm, Subject.NODES)) {
+        try (ReadyMadeStore store = ReadyMadeStore.start(storeJar, directory, Subject.NODES)) {
             ManyFollowers followers = new ManyFollowers("", store.addresses(), shown -> {
             });
             try {
@@ -89,7 +87,7 @@ final class FleetLoad {
 
     private Replica startServing(ReadyMadeStore store) {
         String id = "serving-" + serving.size();
-        Replica node = new Replica(id, Ports.free(), directory.resolve(id), storeJar, jvm,
+        Replica node = new Replica(id, Ports.free(), directory.resolve(id), storeJar, ReadyMadeStore.JVM,
                 Map.of("quarkus.raft-config.follow", String.join(",", store.addresses()), "quarkus.raft-config.peer.secret",
                         store.members().get(0).setting("quarkus.raft-config.peer.secret")));
         node.unset("quarkus.raft-config.data-dir");

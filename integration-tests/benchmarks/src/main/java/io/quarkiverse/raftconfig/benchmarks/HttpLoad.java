@@ -63,7 +63,8 @@ final class HttpLoad implements AutoCloseable {
     }
 
     /**
-     * Returns the body. Compose this with the future of {@code send}, in the same callback. If the calling thread adds it to the
+     * Returns the body. Compose this with the future of {@code send}, in the same callback. If the calling thread adds it to
+     * the
      * outer chain, the response may have ended by then, and the body never arrives.
      */
     static Future<Buffer> acknowledged(HttpClientResponse response) {

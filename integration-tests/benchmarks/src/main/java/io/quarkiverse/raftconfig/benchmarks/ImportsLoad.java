@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
  *
  * @param others how many other applications the fuller of two stores has, each with a running follower
  */
-record ImportsLoad(Path app, Path directory, List<String> jvm, int others, PrintStream out) {
+record ImportsLoad(Path app, Path directory, int others, PrintStream out) {
 
     private static final List<Integer> SIZES = List.of(1_000, 10_000);
     private static final int WARM_UP_RUNS = 1;
@@ -35,8 +35,8 @@ record ImportsLoad(Path app, Path directory, List<String> jvm, int others, Print
 
     /** The stores take turns, so a change in the speed of the machine affects all alike. */
     void measure() throws IOException {
-        try (ReadyMadeStore alone = ReadyMadeStore.start(app, directory.resolve("alone"), jvm, Subject.NODES);
-                ReadyMadeStore full = ReadyMadeStore.start(app, directory.resolve("full"), jvm, Subject.NODES);
+        try (ReadyMadeStore alone = ReadyMadeStore.start(app, directory.resolve("alone"), Subject.NODES);
+                ReadyMadeStore full = ReadyMadeStore.start(app, directory.resolve("full"), Subject.NODES);
                 Etcd etcd = Etcd.start(Files.createTempDirectory(directory, "etcd"))) {
             ManyFollowers followers = new ManyFollowers("", full.addresses(), shown -> {
             });

@@ -36,8 +36,6 @@ public final class Load {
     private static final Path ORDERS = Path.of("integration-tests/orders/target/quarkus-app/quarkus-run.jar");
     private static final Path DIRECTORY = Path.of("integration-tests/benchmarks/target/load");
     private static final List<String> JVM = List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:MetaspaceSize=128m");
-    /** With the first JIT compiler only. The second one would compile during the whole run, and removes some allocations. */
-    private static final List<String> QUICK_JVM = Stream.concat(JVM.stream(), Stream.of("-XX:TieredStopAtLevel=1")).toList();
     private static final List<Integer> WRITERS = List.of(1, 64, 256);
 
     /** Whether each JVM of the replicas starts with an {@link Archive} of its classes. */
@@ -66,13 +64,13 @@ public final class Load {
             case "follower-start" -> load.followerStart(apps(args));
             case "applications" -> load.applications(number(args, 200));
             case "tokens" -> load.tokens(number(args, 200));
-            case "store" -> new StoreWrites(DIRECTORY.resolve("store"), QUICK_JVM, load.out).compare(apps(args));
+            case "store" -> new StoreWrites(DIRECTORY.resolve("store"), load.out).compare(apps(args));
             case "imports" ->
-                new ImportsLoad(EXECUTABLE.orElse(STORE), DIRECTORY.resolve("imports"), QUICK_JVM, number(args, 200),
+                new ImportsLoad(EXECUTABLE.orElse(STORE), DIRECTORY.resolve("imports"), number(args, 200),
                         load.out).measure();
-            case "fleet" -> new FleetLoad(STORE, DIRECTORY.resolve("fleet"), QUICK_JVM, load.out)
+            case "fleet" -> new FleetLoad(STORE, DIRECTORY.resolve("fleet"), load.out)
                     .measure(Stream.of(args).skip(1).map(Integer::valueOf).toList());
-            case "member-restarts" -> new MemberRestarts(STORE, DIRECTORY.resolve("member-restarts"), QUICK_JVM, load.out)
+            case "member-restarts" -> new MemberRestarts(STORE, DIRECTORY.resolve("member-restarts"), load.out)
                     .measure(Stream.of(args).skip(1).map(Integer::valueOf).toList());
             case "footprint" -> load.footprint(number(args, 1_000_000));
             case "followers" -> load.followers(number(args, 200), args.length < 3 ? 5 : Integer.parseInt(args[2]));
@@ -94,7 +92,7 @@ public final class Load {
                                        Load follower-start <app> ...   the same, as followers with a token
                                        Load applications [count]       writes to a store with so many applications, and five followers of each
                                        Load tokens [applications]      what a follower with its own token pays for so many others, and how soon it gets a change
-                                       Load store <app> <app> ...      writes to builds of the ready-made store, in turns
+                                       Load store <app> <app> ...      writes to builds of the ready-made store and to etcd, in turns
                                        Load imports [applications]     imports of large files, alone, beside so many applications, and into etcd
                                        Load fleet <followers> ...      a change on its way to so many followers with tokens, for each of the numbers
                                        Load member-restarts <followers> ...  the same during a stop and a kill, beside etcd

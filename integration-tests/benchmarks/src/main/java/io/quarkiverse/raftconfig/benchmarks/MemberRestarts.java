@@ -43,7 +43,6 @@ final class MemberRestarts {
 
     private final Path storeJar;
     private final Path directory;
-    private final List<String> jvm;
     private final PrintStream out;
     private final List<FollowerNode> nodes = new ArrayList<>();
 
@@ -69,21 +68,19 @@ final class MemberRestarts {
     private record Cpu(double idle, double beside) {
     }
 
-    MemberRestarts(Path storeJar, Path directory, List<String> jvm, PrintStream out) {
+    MemberRestarts(Path storeJar, Path directory, PrintStream out) {
         this.storeJar = storeJar.toAbsolutePath();
         this.directory = directory.toAbsolutePath();
-        this.jvm = jvm;
         this.out = out;
     }
 
     /**
-     * @param sizes numbers of followers, the smallest first. That one is also used for the CPU, the orderly stop and etcd. A
-     *        size
-     *        that another one follows must stay below 3,000: the one thread that computes the handshakes of all followers here
-     *        can't replace so many standby links at once
+     * @param sizes numbers of followers, the smallest first. That one is also used for the CPU, the orderly stop and etcd. Only
+     *        the last may be 3,000 or more, because one thread computes the handshakes of all followers here, and it can't
+     *        replace so many standby links at once
      */
     void measure(List<Integer> sizes) throws IOException {
-        try (Cluster cluster = Cluster.of(storeJar, directory.resolve("store"), jvm, Subject.NODES)) {
+        try (Cluster cluster = Cluster.of(storeJar, directory.resolve("store"), ReadyMadeStore.JVM, Subject.NODES)) {
             for (Replica member : cluster.replicas()) {
                 ReadyMadeStore.configure(member);
                 member.set("quarkus.raft-config.followers.max", Collections.max(sizes).toString());

@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -18,7 +20,11 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.it.cluster.Reply;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpClient;
+import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.Json;
 
 /** The running members of the module {@code store}, and requests of their administrator. */
 record ReadyMadeStore(Cluster cluster) implements AutoCloseable {
@@ -26,14 +32,19 @@ record ReadyMadeStore(Cluster cluster) implements AutoCloseable {
     /** Of each application that {@link #fill} adds. */
     static final int PROPERTIES = 100;
 
+    /** The options of the store's image, with the heap that the chart gives it. */
+    static final List<String> JVM = List.of("-Xmx512m",
+            "@" + Path.of("integration-tests/kubernetes/run-java.options").toAbsolutePath(),
+            "@" + Path.of("store/jvm.options").toAbsolutePath());
+
     private static final String API = "/raft-config/v1/";
     private static final String PASSWORD = "of-admin";
     private static final String LOGIN = "Basic "
             + Base64.getEncoder().encodeToString(("admin:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
 
     /** @param app its jar or its executable */
-    static ReadyMadeStore start(Path app, Path directory, List<String> jvm, int members) {
-        Cluster cluster = Cluster.of(app.toAbsolutePath(), directory.toAbsolutePath(), jvm, members);
+    static ReadyMadeStore start(Path app, Path directory, int members) {
+        Cluster cluster = Cluster.of(app.toAbsolutePath(), directory.toAbsolutePath(), JVM, members);
         cluster.replicas().forEach(ReadyMadeStore::configure);
         cluster.start();
         return new ReadyMadeStore(cluster);
@@ -117,11 +128,22 @@ record ReadyMadeStore(Cluster cluster) implements AutoCloseable {
     }
 
     static HttpLoad http(int connections, List<Replica> through) {
-        return new HttpLoad(connections, through.stream().map(Replica::httpPort).toList(),
-                (client, port, name, value) -> client.request(HttpMethod.PUT, port, "127.0.0.1", API + "properties/" + name)
-                        .compose(request -> request.putHeader("Content-Type", "text/plain").putHeader("Authorization", LOGIN)
-                                .send(value).compose(HttpLoad::acknowledged))
-                        .toCompletionStage());
+        return new HttpLoad(connections, through.stream().map(Replica::httpPort).toList(), ReadyMadeStore::put);
+    }
+
+    static CompletionStage<?> put(HttpClient client, int port, String name, String value) {
+        return send(client.request(HttpMethod.PUT, port, "127.0.0.1", API + "properties/" + name), "text/plain", value);
+    }
+
+    /** Sets all values in one revision. */
+    static CompletionStage<?> patch(HttpClient client, int port, Map<String, String> values) {
+        return send(client.request(HttpMethod.PATCH, port, "127.0.0.1", API + "properties"), "application/merge-patch+json",
+                Json.encode(values));
+    }
+
+    private static CompletionStage<?> send(Future<HttpClientRequest> request, String type, String body) {
+        return request.compose(it -> it.putHeader("Content-Type", type).putHeader("Authorization", LOGIN).send(body)
+                .compose(HttpLoad::acknowledged)).toCompletionStage();
     }
 
     @Override

@@ -28,6 +28,7 @@ import io.vertx.core.buffer.Buffer;
 /**
  * Followers with tokens of their own, in the ready-made store.
  *
+ * @param jvm the options of the measured services
  * @param applications how many there are, with 100 properties each
  */
 record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applications, PrintStream out) {
@@ -137,7 +138,7 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
     }
 
     private ReadyMadeStore store(String name, int members) {
-        return ReadyMadeStore.start(storeJar, directory.resolve(name), jvm, members);
+        return ReadyMadeStore.start(storeJar, directory.resolve(name), members);
     }
 
     private Replica service(Path jar, ReadyMadeStore store, String id) {
