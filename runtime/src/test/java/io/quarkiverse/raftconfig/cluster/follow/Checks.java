@@ -47,11 +47,12 @@ final class Checks {
                     "a follower shows a history that never was", follower);
         }
         Long seen = follower.seen.put(after.cluster(), state.revision());
+        // This comes first, because such a return can also lower the revision.
+        boolean changesCluster = before != null && !before.cluster().equals(after.cluster());
+        require(!changesCluster || seen == null, "a follower returns to a cluster that it has left", follower);
         require(seen == null || seen <= state.revision(), "the revision of a follower falls", follower);
         if (before != null) {
             latencies.shown(before.state().revision(), state.revision(), tree.now());
-            boolean isSameCluster = before.cluster().equals(after.cluster());
-            require(isSameCluster || seen == null, "a follower returns to a cluster that it has left", follower);
             boolean isLater = state.repairs() > before.state().repairs()
                     || (state.repairs() == before.state().repairs() && state.lastApplied() > before.state().lastApplied());
             require(isLater, "readers take a state for an earlier one", follower);
