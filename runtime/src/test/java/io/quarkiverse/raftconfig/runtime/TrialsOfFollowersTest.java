@@ -27,6 +27,7 @@ import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
+import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator;
 import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
 import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
@@ -86,8 +87,9 @@ class TrialsOfFollowersTest {
     @Test
     void anInstanceThatDisappearsEndsTheTrialForAll() throws Exception {
         // The first step lasts until the instance has disappeared.
-        CoordinatedTrial coordinated = startTrial(600_000);
-        await().atMost(ONE_MINUTE).until(() -> users().size() == 2);
+        long millis = 600_000;
+        CoordinatedTrial coordinated = startTrial(millis);
+        await().atMost(ONE_MINUTE.plusMillis(TrialCoordinator.observedBeforeMillis(millis))).until(() -> users().size() == 2);
         App lost = apps.stream().filter(it -> it.tries && it.name.equals("orders")).findFirst().orElseThrow();
         nodes.remove(lost.node);
         lost.node.close();
