@@ -169,17 +169,19 @@ class ReleasedVersionIT {
         List<Replica> replicas = fleet.running(released).inPlainText().found("a", "b", "c");
         Replica a = replicas.get(0);
         Replica c = replicas.get(2);
-        Assumptions.assumeTrue(a.status().json().path("featureLevel").asInt(1) == 1, "This version knows all feature levels.");
+        int next = a.status().json().path("featureLevel").asInt(1) + 1;
         restart(a, CURRENT);
+        Assumptions.assumeTrue(next <= a.status().json().required("newestFeatureLevel").asInt(),
+                "This version knows all feature levels.");
         restart(replicas.get(1), CURRENT);
 
         // then the feature level can't be raised
-        raiseFeatureLevel(a).then().statusCode(409);
+        raiseFeatureLevel(a, next).then().statusCode(409);
 
         // when it is updated too, then it can
         restart(c, CURRENT);
-        raiseFeatureLevel(a).then().statusCode(200).body("featureLevel", is(2));
-        Awaitility.await().atMost(Fleet.TIMEOUT).until(() -> c.status().json().path("featureLevel").asInt() == 2);
+        raiseFeatureLevel(a, next).then().statusCode(200).body("featureLevel", is(next));
+        Awaitility.await().atMost(Fleet.TIMEOUT).until(() -> c.status().json().path("featureLevel").asInt() == next);
 
         // when one goes back to the released version
         c.stop();
@@ -376,8 +378,8 @@ class ReleasedVersionIT {
         Awaitility.await().atMost(Fleet.TIMEOUT).until(() -> Api.readLinearizable(at, "shop.banner").equals(banner));
     }
 
-    private static Response raiseFeatureLevel(Replica through) {
-        return Api.at(through).contentType(ContentType.JSON).body("{\"level\": 2}").put(API + "feature-level");
+    private static Response raiseFeatureLevel(Replica through, int level) {
+        return Api.at(through).contentType(ContentType.JSON).body("{\"level\": " + level + "}").put(API + "feature-level");
     }
 
     /** The same under writes, which go through it again once it is ready, as behind a load balancer. */
