@@ -32,6 +32,7 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
 import io.quarkiverse.raftconfig.testing.StoredState;
 import io.quarkiverse.raftconfig.writes.ApprovalWrite;
 import io.quarkiverse.raftconfig.writes.ChangeWrite;
@@ -243,6 +244,10 @@ class AcceptedWritesTest {
             return null;
         } catch (Refused e) {
             return e.violations().toString();
+        } catch (RejectedWrite e) {
+            // Proposals go through the internal client, which does not convert its rejections.
+            assertThat(e.reason()).isEqualTo(RejectedWrite.Reason.REFUSED);
+            return String.valueOf(e.getMessage());
         }
     }
 

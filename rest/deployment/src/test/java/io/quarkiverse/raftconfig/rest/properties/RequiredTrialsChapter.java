@@ -106,14 +106,15 @@ public class RequiredTrialsChapter {
 
     @Test
     void aRequiredTrialAcceptsOnlyWhatTheSettingsListAndTheHistoryShowsIt() {
-        String days = API + "properties/%orders.days";
-        by("root").contentType("text/plain").body("1").put(days + "?trial=10s&latency=accept&errors=accept").then()
+        // No other test may use this name, because a value that it has had needs no trial.
+        String weeks = API + "properties/%orders.weeks";
+        by("root").contentType("text/plain").body("1").put(weeks + "?trial=10s&latency=accept&errors=accept").then()
                 .statusCode(422).body("violations[0].field", equalTo("errors"))
                 .body("violations[0].code", equalTo("trial-not-acceptable"));
 
-        by("ben").contentType("text/plain").body("1").put(days + "?trial=10s&latency=accept&refusals=accept").then()
+        by("ben").contentType("text/plain").body("1").put(weeks + "?trial=10s&latency=accept&refusals=accept").then()
                 .statusCode(201);
-        by("ben").get(days + "/history").then().body("revisions[0].cause.accepted", equalTo("refusals,latency"));
+        by("ben").get(weeks + "/history").then().body("revisions[0].cause.accepted", equalTo("refusals,latency"));
 
         // A trial that is not required may accept anything.
         by("ben").contentType("text/plain").body("1").put(API + "properties/days?trial=10s&errors=accept").then()
