@@ -63,9 +63,8 @@ final class HttpLoad implements AutoCloseable {
     }
 
     /**
-     * Returns the body. Compose this with the future of {@code send}, in the same callback. If the calling thread adds it to
-     * the
-     * outer chain, the response may have ended by then, and the body never arrives.
+     * Returns the body, or fails unless the status is 2xx. Chain this directly to {@code send}, in the same callback.
+     * Otherwise the response may end first, and its body is lost.
      */
     static Future<Buffer> acknowledged(HttpClientResponse response) {
         return response.body().map(body -> {

@@ -23,7 +23,7 @@ record StoreWrites(Path directory, PrintStream out) {
     private static final Duration WARM_UP = Duration.ofSeconds(15);
     private static final Duration MEASURED = Duration.ofSeconds(10);
 
-    /** The builds and etcd take turns, each with three members. A jar also runs alone, to count what a write allocates. */
+    /** The builds and etcd take turns, each with three members. A jar also runs as one member, to count allocations. */
     void compare(List<Path> apps) throws IOException {
         for (int round = 0; round < ROUNDS; round++) {
             for (Path app : apps) {

@@ -117,13 +117,12 @@ final class WatchLoad {
 
     private void watch(HttpClient client, Replica replica, boolean isSampled) {
         client.request(HttpMethod.GET, replica.httpPort(), "127.0.0.1", "/raft-config/v1/watch?timeout=60s")
-                .compose(request -> request.send())
-                .onFailure(failure -> ended.incrementAndGet())
-                .onSuccess(response -> {
+                .compose(request -> request.send().onSuccess(response -> {
                     response.handler(RecordParser.newDelimited("\n\n", event -> heard(event, isSampled)));
                     response.endHandler(end -> ended.incrementAndGet());
                     response.exceptionHandler(failure -> ended.incrementAndGet());
-                });
+                }))
+                .onFailure(failure -> ended.incrementAndGet());
     }
 
     private void heard(Buffer event, boolean isSampled) {
