@@ -47,7 +47,7 @@ final class Checks {
                     "a follower shows a history that never was", follower);
         }
         Long seen = follower.seen.put(after.cluster(), state.revision());
-        // This comes first, because such a return can also lower the revision.
+        // This comes first, because a return to a former cluster can also lower the revision.
         boolean changesCluster = before != null && !before.cluster().equals(after.cluster());
         require(!changesCluster || seen == null, "a follower returns to a cluster that it has left", follower);
         require(seen == null || seen <= state.revision(), "the revision of a follower falls", follower);

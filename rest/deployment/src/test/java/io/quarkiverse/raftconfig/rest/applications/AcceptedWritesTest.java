@@ -246,6 +246,7 @@ class AcceptedWritesTest {
             return e.violations().toString();
         } catch (RejectedWrite e) {
             // Proposals go through the internal client, which does not convert its rejections.
+            assertThat(way).isEqualTo(Way.APPROVE);
             assertThat(e.reason()).isEqualTo(RejectedWrite.Reason.REFUSED);
             return String.valueOf(e.getMessage());
         }

@@ -106,7 +106,7 @@ public class RequiredTrialsChapter {
 
     @Test
     void aRequiredTrialAcceptsOnlyWhatTheSettingsListAndTheHistoryShowsIt() {
-        // No other test may use this name, because a value that it has had needs no trial.
+        // No other test may use this name, because restoring the former value of a property needs no trial.
         String weeks = API + "properties/%orders.weeks";
         by("root").contentType("text/plain").body("1").put(weeks + "?trial=10s&latency=accept&errors=accept").then()
                 .statusCode(422).body("violations[0].field", equalTo("errors"))
