@@ -71,7 +71,7 @@ final class TreeReader {
         if (data == null) {
             leaveOut(object);
         } else {
-            members(data, 1).forEach(this::readEntry);
+            entries(data, 1).forEach(this::readEntry);
         }
     }
 
@@ -82,9 +82,11 @@ final class TreeReader {
     /** Their order has no meaning, so none may override another. */
     private void readConfigMaps(Map<@Nullable String, Node> list) {
         Map<String, String> found = new HashMap<>();
-        for (MappingNode data : ConfigMap.dataOfItems(list, item -> members(item, 1), this::leaveOut)) {
+        List<Map<@Nullable String, Node>> items = ConfigMap.dataOfItems(list, item -> members(item, 1), this::leaveOut)
+                .stream().map(data -> entries(data, 2)).toList();
+        for (Map<@Nullable String, Node> entries : items) {
             FileValueCollector itemValues = values.forPart();
-            members(data, 2).forEach(new TreeReader(itemValues, unescape)::readEntry);
+            entries.forEach(new TreeReader(itemValues, unescape)::readEntry);
             itemValues.endDocument();
             values.addNotesOf(itemValues);
             itemValues.byName().forEach((name, value) -> {
@@ -97,9 +99,15 @@ final class TreeReader {
         }
     }
 
+    /** Counts the text of all entries before any is read, because reading up to the limit can take seconds. */
+    private Map<@Nullable String, Node> entries(MappingNode data, int depth) {
+        Map<@Nullable String, Node> entries = members(data, depth);
+        entries.values().forEach(entry -> values.limits().countText(length(entry)));
+        return entries;
+    }
+
     private void readEntry(@Nullable String key, Node entry) {
         String name = key == null ? "" : key;
-        values.limits().countText(length(entry));
         String text = entry instanceof ScalarNode scalar ? text(scalar) : null;
         if (!ConfigMap.readFile(name, text, values)) {
             // Quarkus gets the entry from Kubernetes, whatever the format of the manifest is.

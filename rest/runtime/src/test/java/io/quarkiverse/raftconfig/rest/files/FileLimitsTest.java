@@ -76,6 +76,20 @@ class FileLimitsTest {
     }
 
     @Test
+    void filesThatAreRepeatedTooOftenAreRejectedBeforeAnyIsRead() {
+        // given a file that can't be read, repeated within one ConfigMap, and in a list of them
+        String first = "a.json: &a " + "x".repeat(500_000);
+        String one = CONFIG_MAP + "  " + first + "\n";
+        String list = "apiVersion: v1\nkind: ConfigMapList\nitems:\n- data: {" + first + "}\n";
+        assertRejected(FileFormat.YAML, one, "JSON");
+        assertRejected(FileFormat.YAML, list, "JSON");
+
+        // when the repetitions exceed the limit, then the rejection names that limit
+        assertRejected(FileFormat.YAML, one + lines(100, i -> "  a" + i + ".json: *a"), "import-size");
+        assertRejected(FileFormat.YAML, list + lines(100, i -> "- data: {a.json: *a}"), "import-size");
+    }
+
+    @Test
     void configMapsCanNotBeNestedWithoutEnd() {
         String file = "a: 1\n";
         for (int i = 0; i < 10; i++) {
