@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(header = { "raft-config restore config.backup --dry-run",
+@Command(header = { "raft-config restore config.backup --store new --dry-run",
         "raft-config restore config.backup --store new" }, description = "Restore a backup into a store to which nothing was written. For administrators.", footer = """
 
                 If the store rejects the backup, because
@@ -31,7 +31,7 @@ final class RestoreCommand implements Runnable {
     @Parameters(paramLabel = "FILE", description = "The backup. - is standard input.")
     Path file = Path.of("");
 
-    @Option(names = "--dry-run", description = "Only check the file.")
+    @Option(names = "--dry-run", description = "Only check the file, and that the store is empty.")
     boolean isDryRun;
 
     private final CommandContext context;
