@@ -18,6 +18,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
@@ -102,6 +103,7 @@ final class TreeReader {
     /** Counts the text of all entries before any is read, because reading up to the limit can take seconds. */
     private Map<@Nullable String, Node> entries(MappingNode data, int depth) {
         Map<@Nullable String, Node> entries = members(data, depth);
+        values.limits().claim((long) MemoryEstimates.MAP_ENTRY * entries.size());
         entries.values().forEach(entry -> values.limits().countText(length(entry)));
         return entries;
     }

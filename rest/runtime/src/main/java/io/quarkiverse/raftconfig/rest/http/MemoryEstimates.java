@@ -21,6 +21,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 public final class MemoryEstimates {
     /** A key, a value, a list or a mapping in the tree of a file. */
     public static final int NODE = 200;
+    /** An entry of a map, without its key and its value. */
+    public static final int MAP_ENTRY = 50;
     /** The JSON of a flag that is stored as a switch or a percentage. */
     public static final int SIMPLE_FLAG = 2_000;
     private static final int BODY_COPIES = 5;

@@ -115,6 +115,19 @@ class FileLimitsTest {
         assertThat(claimed).hasValueGreaterThan(10_000 * 1_000);
     }
 
+    @Test
+    void repeatedConfigMapsClaimTheMemoryOfTheirEntriesBeforeAnyIsRead() {
+        AtomicLong claimed = new AtomicLong();
+        String file = "apiVersion: v1\nkind: ConfigMapList\nitems:\n- data: &d\n    a.json: invalid\n"
+                + lines(5_000, i -> "    a" + i + ": 1") + "\n- data: *d".repeat(40);
+
+        assertThatExceptionOfType(Problem.class)
+                .isThrownBy(() -> FileFormat.YAML.read(file, new FileLimits(8 << 20, claimed::addAndGet)))
+                .withMessageContaining("JSON");
+
+        assertThat(claimed).hasValueGreaterThan(10_000_000);
+    }
+
     /** With the default limit, and any amount of memory. */
     static FileLimits limits() {
         return new FileLimits(8 << 20, bytes -> {
