@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 import org.awaitility.Awaitility;
 
@@ -32,6 +33,13 @@ final class FleetLoad {
     private static final int SERVED_MAX = 1_000;
     private static final int WRITES = 10;
     private static final Duration AT_REST = Duration.ofSeconds(10);
+    /**
+     * One thread computes the handshakes of all followers here, including those of the standby links, which come some seconds
+     * later. So only one follower starts at a time, and this pause leaves room for the standby links.
+     */
+    private static final Duration BETWEEN_STARTS = Duration.ofMillis(10);
+    /** By then, the last follower has dialled its standby link. */
+    private static final Duration SETTLING = Duration.ofSeconds(15);
 
     private final Path storeJar;
     private final Path directory;
@@ -54,10 +62,13 @@ final class FleetLoad {
                 for (int size : sizes) {
                     long begun = System.nanoTime();
                     grow(store, followers, size);
-                    out.printf(Locale.ROOT, "%,d followers, and %d that serve, after %d s%n", nodes.size(), serving.size(),
+                    out.printf(Locale.ROOT, "%,d followers, %,d of them with a standby link, and %d that serve, after %d s%n",
+                            nodes.size(), nodes.stream().filter(FollowerNode::hasStandby).count(), serving.size(),
                             Duration.ofNanos(System.nanoTime() - begun).toSeconds());
                     measure(store);
                 }
+                // Last, because the one thread for handshakes can't replace so many standby links at once.
+                measureKill(store);
             } finally {
                 followers.stop();
                 serving.forEach(Replica::close);
@@ -78,11 +89,12 @@ final class FleetLoad {
                 FollowerNode node = followers.start(nodes.size(), false, token);
                 node.runs(new ApplicationsLoad.Accepting(new ApplicationBuild(name, "build-" + i % 2, List.of(name, "prod"))));
                 nodes.add(node);
-                // A few at a time, because one thread computes the handshakes of all followers here.
-                nodes.get(Math.max(0, nodes.size() - 10)).firstState().toCompletableFuture().join();
+                node.firstState().toCompletableFuture().orTimeout(Cluster.START_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+                Load.pause(BETWEEN_STARTS);
             }
         }
         store.awaitInstances(size / INSTANCES, INSTANCES);
+        Load.pause(SETTLING);
     }
 
     private Replica startServing(ReadyMadeStore store) {
@@ -109,14 +121,15 @@ final class FleetLoad {
         if (!serving.isEmpty()) {
             measureAtRest("a follower that serves", serving.get(0));
         }
+    }
 
+    private void measureKill(ReadyMadeStore store) {
+        Replica leader = store.leader();
         long killed = System.nanoTime();
-        member.kill();
+        store.cluster().allBut(leader).get(0).kill();
         awaitRevision(nodes, write(leader, "load.shared"));
         out.println("  after kill -9 of a member, all have a new shared value after "
                 + Percentiles.millis(Duration.ofNanos(System.nanoTime() - killed)));
-        member.start();
-        member.awaitReady(Cluster.START_TIMEOUT);
     }
 
     private void measureAtRest(String what, Replica source) throws IOException {
