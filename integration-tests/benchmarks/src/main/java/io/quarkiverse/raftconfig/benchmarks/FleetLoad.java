@@ -67,7 +67,7 @@ final class FleetLoad {
                             Duration.ofNanos(System.nanoTime() - begun).toSeconds());
                     measure(store);
                 }
-                // Last, because the one thread for handshakes can't replace so many standby links at once.
+                // Kill a member last, because the new handshakes would delay the next size.
                 measureKill(store);
             } finally {
                 followers.stop();
