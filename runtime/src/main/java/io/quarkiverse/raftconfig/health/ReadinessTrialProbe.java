@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
+import jakarta.annotation.Priority;
 import jakarta.inject.Singleton;
 import jakarta.json.JsonObject;
 
@@ -18,6 +19,7 @@ import io.smallrye.health.SmallRyeHealthReporter;
 
 /** Runs the application's checks for readiness, liveness and the health group {@code trial} during a trial. */
 @Singleton
+@Priority(-1)
 public class ReadinessTrialProbe implements TrialHealthProbe {
     /** The name of the checks of this extension. */
     private static final String OWN = "raft-config";

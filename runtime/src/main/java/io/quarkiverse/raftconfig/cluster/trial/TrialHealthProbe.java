@@ -2,7 +2,12 @@ package io.quarkiverse.raftconfig.cluster.trial;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reports during a trial whether the application on this node is healthy. A problem makes the trial fail. */
+/**
+ * Reports during a trial whether the application on this node is healthy. A problem makes the trial fail.
+ * <p>
+ * If several beans find a problem, the one with the highest {@code @Priority} gives the reason. A cause goes before its
+ * effects: first a rejected login, then a bean that can't be created, then a health check that is down.
+ */
 public interface TrialHealthProbe {
     /**
      * Called about once a second during a trial, by one thread, which may block.

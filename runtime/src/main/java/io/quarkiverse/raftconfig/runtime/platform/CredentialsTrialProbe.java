@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
+import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Any;
 
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ import io.quarkus.arc.InstanceHandle;
  * The connection is not one of the pool, so it also works if the pool is full, and does not stay there after the trial. A
  * failed login is not repeated, because the database might lock the user.
  */
+@Priority(1)
 public class CredentialsTrialProbe implements TrialHealthProbe {
 
     private final StoredCredentialsProvider provider;

@@ -32,6 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import io.agroal.api.AgroalDataSource;
+import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
+import io.quarkiverse.raftconfig.health.ReadinessTrialProbe;
 import io.quarkiverse.raftconfig.runtime.platform.CredentialsTrialProbe;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.arc.Arc;
@@ -240,6 +242,14 @@ class OpenedSettingsTest {
             assertThat(old.isValid(10)).isTrue();
             assertThat(old.getMetaData().getUserName()).isEqualTo(user);
         }
+    }
+
+    @Test
+    void aTrialLooksAtTheLoginFirstAndAtHealthChecksLast() {
+        List<TrialHealthProbe> probes = Arc.container().select(TrialHealthProbe.class).stream().toList();
+
+        assertThat(probes).first().isInstanceOf(CredentialsTrialProbe.class);
+        assertThat(probes).last().isInstanceOf(ReadinessTrialProbe.class);
     }
 
     @Test
