@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reports during a trial whether the application on this node is healthy. A problem makes the trial fail.
  * <p>
- * If several beans find a problem, the one with the highest {@code @Priority} gives the reason. A cause goes before its
- * effects: first a rejected login, then a bean that can't be created, then a health check that is down.
+ * If several probes find a problem, the first gives the reason. Live values are checked first, and {@code @Priority} orders the
+ * other probes, so that a cause goes before its effects: a rejected login comes next, and a health check that is down last.
  */
 public interface TrialHealthProbe {
     /**

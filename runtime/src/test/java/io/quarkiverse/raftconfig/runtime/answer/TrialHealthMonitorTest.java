@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,11 +18,19 @@ import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 
-/** A sample reports that the application hangs only if its checks have not returned. */
+/** Which problem a sample reports. It says that the application hangs only if its checks have not returned. */
 class TrialHealthMonitorTest {
     /** The monitor's thread waits until a test completes this. */
     private final CompletableFuture<List<TrialHealthProbe>> probes = new CompletableFuture<>();
     private final TrialHealthMonitor monitor = new TrialHealthMonitor(Thread::new, probes::join, new TimeLimits(20));
+
+    @Test
+    void theFirstProbeThatFindsAProblemGivesTheReason() {
+        probes.complete(List.of(new Finding("live values", null), new Finding("logins", "the login is rejected"),
+                new Finding("health checks", "a check is down")));
+
+        assertThat(sample()).succeedsWithin(ONE_MINUTE).extracting(HealthSample::problem).isEqualTo("the login is rejected");
+    }
 
     @Test
     void aSampleCanBeginAsSoonAsThePreviousOneHasEnded() {
@@ -77,5 +86,12 @@ class TrialHealthMonitorTest {
 
     private CompletionStage<HealthSample> sample() {
         return monitor.sampleHealth(0, Phase.TRYING);
+    }
+
+    private record Finding(String looksAt, @Nullable String found) implements TrialHealthProbe {
+        @Override
+        public @Nullable String problem(Phase phase) {
+            return found;
+        }
     }
 }
