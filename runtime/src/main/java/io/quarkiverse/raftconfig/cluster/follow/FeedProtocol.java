@@ -51,6 +51,7 @@ public final class FeedProtocol {
     /** Those of them that serve others. */
     private final SortedMap<Long, FollowerFeed> serving = new TreeMap<>();
     private final Referrals leaving = new Referrals();
+    private final OwnPauses pauses = new OwnPauses();
     private @Nullable FeedStatus status;
     /** Null unless this node is about to stop. */
     private @Nullable Long handOverAtMillis;
@@ -320,8 +321,12 @@ public final class FeedProtocol {
     public List<Long> checkTimes(long now) {
         leaving.askNext(now, handOverAtMillis == null ? FeedTiming.REFER_AGAIN_MILLIS : Referrals.MOVE_MILLIS,
                 feed -> feed.refer(referral(feed)));
+        pauses.runs(now);
+        pauses.expectAt(now + 2 * FeedTiming.TICK_MILLIS);
+        boolean hasRead = now >= pauses.readsUntilMillis();
         return Stream.concat(silent.checkTimes(now, status == null ? null : status.state()).stream(),
-                feeds.values().stream().filter(feed -> feed.isOver(now)).map(feed -> feed.link)).toList();
+                feeds.values().stream().filter(feed -> hasRead ? feed.isOver(now) : feed.hasEnded()).map(feed -> feed.link))
+                .toList();
     }
 
     /** The instances that follow this node, at any distance. */

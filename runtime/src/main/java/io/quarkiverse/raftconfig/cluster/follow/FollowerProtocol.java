@@ -23,6 +23,7 @@ public final class FollowerProtocol {
     private final SourceSelector selector;
     private final SourceReporter reporter;
     private final PendingRequests requests = new PendingRequests();
+    private final OwnPauses pauses = new OwnPauses();
 
     /**
      * @param feedProtocol the followers of this node, which get each state. It begins with the state that the node has kept, if
@@ -34,7 +35,7 @@ public final class FollowerProtocol {
         boolean serves = settings.address() != null;
         this.links = new SourceLinks(new FeedFrame.Follow(self, settings.address(), serves && feedProtocol.tokens() != null));
         this.state = new FollowedState(self, feedProtocol);
-        this.selector = new SourceSelector(settings, state, random, links);
+        this.selector = new SourceSelector(settings, state, random, links, pauses);
         this.reporter = new SourceReporter(feedProtocol, serves);
     }
 
@@ -59,6 +60,7 @@ public final class FollowerProtocol {
      * @param now monotonic milliseconds
      */
     public FollowEffects step(long now, FollowInput input) {
+        pauses.runs(now);
         handle(now, input);
         selector.checkTimes(now);
         long wakeAtMillis = selector.wakeAtMillis();
@@ -69,7 +71,9 @@ public final class FollowerProtocol {
             wakeAtMillis = Math.min(wakeAtMillis, reporter.wakeAtMillis());
         }
         List<FollowEffects.Answered> answers = requests.answers(now, feedStatus());
-        return links.endStep(answers, Math.min(wakeAtMillis, requests.deadlineMillis()));
+        wakeAtMillis = Math.min(wakeAtMillis, requests.deadlineMillis());
+        pauses.expectAt(Math.max(now, wakeAtMillis));
+        return links.endStep(answers, wakeAtMillis);
     }
 
     private void handle(long now, FollowInput input) {

@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.cluster.follow;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,11 @@ final class SourceReporter {
     private long sources;
     private Sent sent = new Sent(0, 0);
 
+    /** What a {@link FeedFrame.Builds} is made of. Comparing this in each step costs much less than making the frame. */
+    private record KnownBuilds(ApplicationBuild own, @Nullable BuildConstraints constraints, SortedSet<ApplicationBuild> below,
+            SortedMap<ApplicationBuild, BuildConstraints> constraintsBelow) {
+    }
+
     /** What was last sent on one link, and when. */
     private static final class Sent {
         final long link;
@@ -52,6 +59,9 @@ final class SourceReporter {
         /** The revision of this node at {@link #countedAtMillis}. */
         long countedRevision;
         FeedFrame.@Nullable Builds builds;
+        /** Null before the first step. */
+        @Nullable
+        KnownBuilds knownBuilds;
         long announcedAtMillis;
         /** When to look at the builds again, because it was too early to announce any. */
         long announceAtMillis = Long.MAX_VALUE;
@@ -192,8 +202,14 @@ final class SourceReporter {
             return;
         }
         sent.announceAtMillis = Long.MAX_VALUE;
-        FeedFrame.Builds builds = FeedFrame.Builds.of(build, constraints, feedProtocol.census().builds(),
+        KnownBuilds known = new KnownBuilds(build, constraints, feedProtocol.census().builds(),
                 feedProtocol.census().buildConstraints());
+        KnownBuilds before = sent.knownBuilds;
+        sent.knownBuilds = known;
+        if (known.equals(before)) {
+            return;
+        }
+        FeedFrame.Builds builds = FeedFrame.Builds.of(known.own, known.constraints, known.below, known.constraintsBelow);
         if (!builds.equals(sent.builds)) {
             sent.builds = builds;
             sent.announcedAtMillis = now;

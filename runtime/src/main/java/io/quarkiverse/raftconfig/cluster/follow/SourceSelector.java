@@ -37,14 +37,13 @@ final class SourceSelector {
      * otherwise wait for 20 seconds.
      */
     private static final int SHORT_PAUSES_MAX = 10;
-    /** An attempt that fails after this time has probably waited for its turn. It does not lengthen the delay. */
-    private static final long WAITED_MILLIS = 2_000;
 
     private final FollowSettings settings;
     private final FollowedState state;
     private final RandomGenerator random;
     private final SourceLinks links;
     private final StandbyLink standby;
+    private final OwnPauses pauses;
 
     private @Nullable FeedSource source;
     private @Nullable FeedSource candidate;
@@ -69,11 +68,12 @@ final class SourceSelector {
     /** From when a node without a state accepts unconfirmed values. The wait begins at the first candidate with them. */
     private long acceptsAgedAtMillis = Long.MAX_VALUE;
 
-    SourceSelector(FollowSettings settings, FollowedState state, RandomGenerator random, SourceLinks links) {
+    SourceSelector(FollowSettings settings, FollowedState state, RandomGenerator random, SourceLinks links, OwnPauses pauses) {
         this.settings = settings;
         this.state = state;
         this.random = random;
         this.links = links;
+        this.pauses = pauses;
         this.standby = new StandbyLink(links, settings.address(), random);
         this.dialAtMillis = settings.addresses().isEmpty() ? Long.MAX_VALUE : 0;
     }
@@ -93,10 +93,18 @@ final class SourceSelector {
 
     /** When {@link #checkTimes} has to dial, or to give up a candidate. */
     long wakeAtMillis() {
-        return candidate != null ? candidate.dialledAtMillis + FeedTiming.ACCEPT_MILLIS_MAX + 1 : dialAtMillis;
+        return candidate == null ? dialAtMillis
+                : Math.max(candidate.dialledAtMillis + FeedTiming.ACCEPT_MILLIS_MAX + 1, pauses.readsUntilMillis());
     }
 
     void checkTimes(long now) {
+        if (now >= pauses.readsUntilMillis()) {
+            giveUpSilentLinks(now);
+        }
+        search(now);
+    }
+
+    private void giveUpSilentLinks(long now) {
         if (source != null && now - source.confirmedAtMillis > FeedTiming.AGE_MILLIS_MAX && !isFetching(now, source)) {
             leave(now, Reason.AGED);
         }
@@ -106,6 +114,9 @@ final class SourceSelector {
         if (source != null && standby.isReady() && now - source.receivedAtMillis > FeedTiming.SILENCE_MILLIS) {
             mustMove = true;
         }
+    }
+
+    private void search(long now) {
         if (candidate == null && needsSource() && standby.isReady()) {
             ask(Objects.requireNonNull(standby.take(now)), false);
         } else if (candidate == null && now >= dialAtMillis) {
@@ -322,10 +333,10 @@ final class SourceSelector {
         if (isCandidateOptional()) {
             return;
         }
-        long delayMillisMax = Math.min(settings.redialMillisMax(), FeedTiming.REDIAL_MILLIS << Math.min(failures, 10));
-        if (now - upstream.dialledAtMillis < WAITED_MILLIS) {
-            failures++;
-        }
+        // Handshakes that time out may have too little CPU. Only a delay about as long as an attempt lowers their load.
+        long delayMillisMax = Math.min(settings.redialMillisMax(),
+                Math.max(FeedTiming.REDIAL_MILLIS << Math.min(failures, 10), failures * (now - upstream.dialledAtMillis)));
+        failures++;
         if (state.status() == null) {
             delayMillisMax = Math.min(delayMillisMax, FeedTiming.QUICK_REDIAL_MILLIS_MAX);
         }

@@ -39,6 +39,9 @@ final class StandbyLink {
     private final Deque<String> untried = new ArrayDeque<>();
     private int searches;
     private long searchAtMillis;
+    /** How long all failed attempts have taken since the last change of a link. The pause after each one is as long. */
+    private long failedMillis;
+    private long pausesUntilMillis;
 
     /** @param ownAddress at which this node serves others; null if it doesn't */
     StandbyLink(SourceLinks links, @Nullable String ownAddress, RandomGenerator random) {
@@ -78,7 +81,13 @@ final class StandbyLink {
         } else if (ready != null && ready.address.equals(next.address)) {
             close();
         }
+        searchSoon(now);
+    }
+
+    private void searchSoon(long now) {
         searches = 0;
+        failedMillis = 0;
+        pausesUntilMillis = now;
         planSearch(now);
     }
 
@@ -89,12 +98,8 @@ final class StandbyLink {
 
     private void endSearch() {
         untried.clear();
-        giveUpDial(Reason.REPLACED);
-    }
-
-    private void giveUpDial(Reason reason) {
         if (dialled != null) {
-            links.close(dialled.link, reason);
+            links.close(dialled.link, Reason.REPLACED);
             dialled = null;
         }
     }
@@ -108,15 +113,25 @@ final class StandbyLink {
     /** Called while the node has a source, and does not look for another one. */
     void search(long now) {
         if (dialled != null && now - dialled.dialledAtMillis > FeedTiming.ACCEPT_MILLIS_MAX) {
-            giveUpDial(Reason.SILENT);
+            links.close(dialled.link, Reason.SILENT);
+            onFailed(now, dialled);
         }
-        if (dialled == null && !untried.isEmpty()) {
+        if (dialled != null || now < pausesUntilMillis) {
+            return;
+        } else if (!untried.isEmpty()) {
             String address = untried.remove();
             dialled = new FeedSource(links.dial(address, true), now, address, group);
-        } else if (dialled == null && now >= searchAtMillis) {
+        } else if (now >= searchAtMillis) {
             links.resolve(group);
             planSearch(now);
         }
+    }
+
+    /** A slow failure may mean that the CPU is short. Then followers without a source need it more. */
+    private void onFailed(long now, FeedSource attempt) {
+        dialled = null;
+        failedMillis = Math.min(FeedTiming.SEARCH_MILLIS_MAX, failedMillis + now - attempt.dialledAtMillis);
+        pausesUntilMillis = now + failedMillis;
     }
 
     /** @param mayReturn whether the node may leave its source for a better one now */
@@ -161,11 +176,10 @@ final class StandbyLink {
 
     void onClosed(long now, long link) {
         if (dialled != null && dialled.link == link) {
-            dialled = null;
+            onFailed(now, dialled);
         } else if (ready != null && ready.link == link) {
             if (now - ready.dialledAtMillis > REFUSED_MILLIS_MAX) {
-                searches = 0;
-                planSearch(now);
+                searchSoon(now);
             }
             ready = null;
         }

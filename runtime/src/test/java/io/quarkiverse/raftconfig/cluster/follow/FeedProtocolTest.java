@@ -316,6 +316,23 @@ class FeedProtocolTest {
     }
 
     @Test
+    void aNodeThatHasPausedReadsItsLinksBeforeItGivesUpAFollower() {
+        publish();
+        follow(1, null);
+        follow(2, null);
+        assertThat(feedProtocol.checkTimes(now)).isEmpty();
+
+        // when this node pauses, and then its timer runs first
+        now += FeedTiming.AGE_MILLIS_MAX + 1;
+        assertThat(feedProtocol.checkTimes(now)).isEmpty();
+        report(2, new FeedFrame.Report(1, 0));
+
+        // then it gives up only the follower that has sent nothing
+        now += FeedTiming.TICK_MILLIS;
+        assertThat(feedProtocol.checkTimes(now)).containsExactly(1L);
+    }
+
+    @Test
     void asksTheInstanceThatWasHeardLast() {
         // given two instances of an application, the first of which hangs
         ApplicationBuild orders = new ApplicationBuild("orders", "1");

@@ -180,7 +180,11 @@ class FollowerProtocolTest {
         assertThat(meet(alive(OURS, 30_000)).close()).isEmpty();
 
         // when nothing arrives, then it leaves
-        now += FeedTiming.AGE_MILLIS_MAX + 1;
+        for (long waited = 0; waited < FeedTiming.AGE_MILLIS_MAX; waited += FeedTiming.TICK_MILLIS) {
+            now += FeedTiming.TICK_MILLIS;
+            assertThat(step(NOTHING).close()).isEmpty();
+        }
+        now++;
         assertThat(step(NOTHING).close()).extracting(FollowEffects.Close::reason).containsExactly(Reason.AGED);
     }
 
@@ -375,21 +379,6 @@ class FollowerProtocolTest {
         assertThat(step(new FollowInput.Resolved(names, List.of("10.0.0.1:1", "10.0.0.2:1"))).dial())
                 .containsExactly(new FollowEffects.Dial(2, "10.0.0.2:1", true));
         return 2;
-    }
-
-    @Test
-    void waitingForAHandshakeDoesNotLengthenTheDelay() {
-        follow(OURS);
-        step(new FollowInput.Closed(lastDialled));
-
-        for (int i = 0; i < 20; i++) {
-            long before = lastDialled;
-            now += FeedTiming.REDIAL_MILLIS;
-            step(NOTHING);
-            assertThat(lastDialled).isGreaterThan(before);
-            now += 3_000;
-            step(new FollowInput.Closed(lastDialled));
-        }
     }
 
     @Test

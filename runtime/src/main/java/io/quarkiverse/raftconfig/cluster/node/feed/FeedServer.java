@@ -258,9 +258,13 @@ final class FeedServer implements ConnectedFollowers {
         }
         boolean isAwaited = !waits.isEmpty() || (handedOver != null && !handedOver.isDone());
         roundAtMillis = isAwaited ? Long.MIN_VALUE : loop.nowMillis() + FeedTiming.TICK_MILLIS + TICK_MILLIS / 2;
-        if (!links.isEmpty() || !silent.isEmpty()) {
+        if (hasLinks()) {
             tick.setToEarlierOf(loop.nowMillis() + (isAwaited ? TICK_MILLIS_WHILE_AWAITED : TICK_MILLIS));
         }
+    }
+
+    boolean hasLinks() {
+        return !links.isEmpty() || !silent.isEmpty();
     }
 
     /** The node serves all links with each of its own ticks, which is often enough for idle links. */

@@ -215,7 +215,9 @@ public final class FollowerNode implements Node {
             }
         }
         wake.setTo(effects.wakeAtMillis());
-        server.serveAll();
+        if (server.hasLinks()) {
+            server.serveAll();
+        }
     }
 
     /** Without a source, this node would not learn that a token is withdrawn. So it does not queue writes made with a token. */

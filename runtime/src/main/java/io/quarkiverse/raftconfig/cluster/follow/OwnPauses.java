@@ -1,0 +1,29 @@
+package io.quarkiverse.raftconfig.cluster.follow;
+
+/**
+ * Notices when this node runs late, for example after a garbage collection. Its links then look silent, but their frames may
+ * only be unread. So it gets time to read them before it gives up a link. A new link would cost a handshake, just when the CPU
+ * is short. If the node is late all the time, the transport still closes a dead link.
+ */
+final class OwnPauses {
+    private static final long LATE_MILLIS = FeedTiming.TICK_MILLIS / 2;
+
+    private long expectedAtMillis = Long.MAX_VALUE;
+    private long readsUntilMillis = Long.MIN_VALUE;
+
+    /** The node should run again at this time, or earlier. */
+    void expectAt(long millis) {
+        expectedAtMillis = millis;
+    }
+
+    void runs(long now) {
+        if (now - LATE_MILLIS > expectedAtMillis) {
+            readsUntilMillis = now + FeedTiming.TICK_MILLIS;
+        }
+    }
+
+    /** Until then, the node must not give up a link for its silence. */
+    long readsUntilMillis() {
+        return readsUntilMillis;
+    }
+}
