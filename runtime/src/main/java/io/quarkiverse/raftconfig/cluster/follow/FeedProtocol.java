@@ -321,12 +321,12 @@ public final class FeedProtocol {
     public List<Long> checkTimes(long now) {
         leaving.askNext(now, handOverAtMillis == null ? FeedTiming.REFER_AGAIN_MILLIS : Referrals.MOVE_MILLIS,
                 feed -> feed.refer(referral(feed)));
-        pauses.runs(now);
+        pauses.onRun(now);
+        // While the links are idle, the host may take more than one tick to call again.
         pauses.expectAt(now + 2 * FeedTiming.TICK_MILLIS);
-        boolean hasRead = now >= pauses.readsUntilMillis();
+        Predicate<FollowerFeed> isToClose = pauses.isCatchingUp(now) ? FollowerFeed::hasEnded : feed -> feed.isOver(now);
         return Stream.concat(silent.checkTimes(now, status == null ? null : status.state()).stream(),
-                feeds.values().stream().filter(feed -> hasRead ? feed.isOver(now) : feed.hasEnded()).map(feed -> feed.link))
-                .toList();
+                feeds.values().stream().filter(isToClose).map(feed -> feed.link)).toList();
     }
 
     /** The instances that follow this node, at any distance. */

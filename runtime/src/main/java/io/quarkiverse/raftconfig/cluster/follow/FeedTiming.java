@@ -56,7 +56,7 @@ public final class FeedTiming {
     /** The shortest time between two reports. */
     static final long REPORT_MILLIS_MIN = 250;
 
-    /** The longest random delay before the first new attempt to find a source. It doubles with each one that fails. */
+    /** The longest random delay before the first new attempt to find a source. It grows with each one that fails. */
     static final long REDIAL_MILLIS = 250;
 
     private FeedTiming() {

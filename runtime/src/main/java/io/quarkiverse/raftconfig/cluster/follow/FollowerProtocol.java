@@ -60,7 +60,7 @@ public final class FollowerProtocol {
      * @param now monotonic milliseconds
      */
     public FollowEffects step(long now, FollowInput input) {
-        pauses.runs(now);
+        pauses.onRun(now);
         handle(now, input);
         selector.checkTimes(now);
         long wakeAtMillis = selector.wakeAtMillis();

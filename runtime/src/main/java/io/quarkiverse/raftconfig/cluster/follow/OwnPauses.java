@@ -2,8 +2,8 @@ package io.quarkiverse.raftconfig.cluster.follow;
 
 /**
  * Notices when this node runs late, for example after a garbage collection. Its links then look silent, but their frames may
- * only be unread. So it gets time to read them before it gives up a link. A new link would cost a handshake, just when the CPU
- * is short. If the node is late all the time, the transport still closes a dead link.
+ * only be unread. So the node gets time to read them before it gives up a link. A new link would cost a handshake while the
+ * CPU is overloaded. If the node is late all the time, the transport still closes a dead link.
  */
 final class OwnPauses {
     private static final long LATE_MILLIS = FeedTiming.TICK_MILLIS / 2;
@@ -16,13 +16,17 @@ final class OwnPauses {
         expectedAtMillis = millis;
     }
 
-    void runs(long now) {
+    void onRun(long now) {
         if (now - LATE_MILLIS > expectedAtMillis) {
             readsUntilMillis = now + FeedTiming.TICK_MILLIS;
         }
     }
 
-    /** Until then, the node must not give up a link for its silence. */
+    /** Whether the node must not give up a silent link yet. */
+    boolean isCatchingUp(long now) {
+        return now < readsUntilMillis;
+    }
+
     long readsUntilMillis() {
         return readsUntilMillis;
     }

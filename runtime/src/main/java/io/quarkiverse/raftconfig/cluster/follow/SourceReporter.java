@@ -205,6 +205,7 @@ final class SourceReporter {
         KnownBuilds known = new KnownBuilds(build, constraints, feedProtocol.census().builds(),
                 feedProtocol.census().buildConstraints());
         KnownBuilds before = sent.knownBuilds;
+        // Also if they are equal, because the same collections are faster to compare next time.
         sent.knownBuilds = known;
         if (known.equals(before)) {
             return;

@@ -98,7 +98,7 @@ final class SourceSelector {
     }
 
     void checkTimes(long now) {
-        if (now >= pauses.readsUntilMillis()) {
+        if (!pauses.isCatchingUp(now)) {
             giveUpSilentLinks(now);
         }
         search(now);
@@ -109,7 +109,10 @@ final class SourceSelector {
             leave(now, Reason.AGED);
         }
         if (candidate != null && now - candidate.dialledAtMillis > FeedTiming.ACCEPT_MILLIS_MAX) {
+            // The delay does not grow. That node may hang, and after its restart it waits only a moment for its followers.
+            int failuresBefore = failures;
             reject(now, candidate, Reason.SILENT);
+            failures = failuresBefore;
         }
         if (source != null && standby.isReady() && now - source.receivedAtMillis > FeedTiming.SILENCE_MILLIS) {
             mustMove = true;
@@ -126,7 +129,8 @@ final class SourceSelector {
             referredTo.remove(address);
             candidate = new FeedSource(links.dial(address, false), now, address, group);
             isReturning = false;
-        } else if (candidate == null && source != null && !mustMove && source.knowsStandbyLinks()) {
+        } else if (candidate == null && source != null && !mustMove && source.knowsStandbyLinks()
+                && !pauses.isCatchingUp(now)) {
             standby.search(now);
         }
     }
@@ -285,7 +289,7 @@ final class SourceSelector {
         if (source != null && source.link == link) {
             lost(now);
         } else if (candidate != null && candidate.link == link) {
-            failed(now, candidate);
+            failed(now, now - candidate.dialledAtMillis);
         } else {
             standby.onClosed(now, link);
         }
@@ -320,7 +324,7 @@ final class SourceSelector {
 
     private void reject(long now, FeedSource upstream, Reason reason) {
         links.close(upstream.link, reason);
-        failed(now, upstream);
+        failed(now, 0);
         if (reason == Reason.AGED && source == null) {
             // The members may have a majority soon, and then they expect their followers.
             dialAtMillis = Math.min(dialAtMillis,
@@ -328,14 +332,15 @@ final class SourceSelector {
         }
     }
 
-    private void failed(long now, FeedSource upstream) {
+    /** @param handshakeMillis how long the attempt has taken if its connection has ended; otherwise 0 */
+    private void failed(long now, long handshakeMillis) {
         candidate = null;
         if (isCandidateOptional()) {
             return;
         }
-        // Handshakes that time out may have too little CPU. Only a delay about as long as an attempt lowers their load.
-        long delayMillisMax = Math.min(settings.redialMillisMax(),
-                Math.max(FeedTiming.REDIAL_MILLIS << Math.min(failures, 10), failures * (now - upstream.dialledAtMillis)));
+        long doubledMillis = FeedTiming.REDIAL_MILLIS << Math.min(failures, 10);
+        // A slow failure may mean that the CPU is overloaded. To lower the load, the delay grows by the time of an attempt.
+        long delayMillisMax = Math.min(settings.redialMillisMax(), Math.max(doubledMillis, failures * handshakeMillis));
         failures++;
         if (state.status() == null) {
             delayMillisMax = Math.min(delayMillisMax, FeedTiming.QUICK_REDIAL_MILLIS_MAX);

@@ -39,9 +39,7 @@ final class StandbyLink {
     private final Deque<String> untried = new ArrayDeque<>();
     private int searches;
     private long searchAtMillis;
-    /** How long all failed attempts have taken since the last change of a link. The pause after each one is as long. */
-    private long failedMillis;
-    private long pausesUntilMillis;
+    private long retryAtMillis = Long.MIN_VALUE;
 
     /** @param ownAddress at which this node serves others; null if it doesn't */
     StandbyLink(SourceLinks links, @Nullable String ownAddress, RandomGenerator random) {
@@ -81,13 +79,7 @@ final class StandbyLink {
         } else if (ready != null && ready.address.equals(next.address)) {
             close();
         }
-        searchSoon(now);
-    }
-
-    private void searchSoon(long now) {
         searches = 0;
-        failedMillis = 0;
-        pausesUntilMillis = now;
         planSearch(now);
     }
 
@@ -116,7 +108,7 @@ final class StandbyLink {
             links.close(dialled.link, Reason.SILENT);
             onFailed(now, dialled);
         }
-        if (dialled != null || now < pausesUntilMillis) {
+        if (dialled != null || now < retryAtMillis) {
             return;
         } else if (!untried.isEmpty()) {
             String address = untried.remove();
@@ -127,11 +119,10 @@ final class StandbyLink {
         }
     }
 
-    /** A slow failure may mean that the CPU is short. Then followers without a source need it more. */
+    /** Delays the next attempt, because a slow failure may mean an overloaded CPU. Followers without a source go first. */
     private void onFailed(long now, FeedSource attempt) {
         dialled = null;
-        failedMillis = Math.min(FeedTiming.SEARCH_MILLIS_MAX, failedMillis + now - attempt.dialledAtMillis);
-        pausesUntilMillis = now + failedMillis;
+        retryAtMillis = now + Math.min(FeedTiming.STANDBY_MILLIS, 3 * (now - attempt.dialledAtMillis));
     }
 
     /** @param mayReturn whether the node may leave its source for a better one now */
@@ -179,7 +170,8 @@ final class StandbyLink {
             onFailed(now, dialled);
         } else if (ready != null && ready.link == link) {
             if (now - ready.dialledAtMillis > REFUSED_MILLIS_MAX) {
-                searchSoon(now);
+                searches = 0;
+                planSearch(now);
             }
             ready = null;
         }

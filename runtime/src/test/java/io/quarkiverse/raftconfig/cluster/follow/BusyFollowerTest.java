@@ -97,10 +97,33 @@ class BusyFollowerTest {
     }
 
     @Test
-    void waitsLongerAfterEachTimeoutOfAStandbyLink() {
+    void dialsAgainSoonHoweverLongTheStoreHangs() {
+        loseSource();
         millisUntilDial();
 
-        assertThat(IntStream.range(0, 3).mapToObj(i -> delayAfterTimeout())).containsExactly(3_000L, 6_000L, 9_000L);
+        for (int i = 0; i < 20; i++) {
+            assertThat(millisUntilDial()).isLessThanOrEqualTo(FeedTiming.ACCEPT_MILLIS_MAX + 1 + FeedTiming.REDIAL_MILLIS);
+        }
+
+        // and also when the store is killed during an attempt
+        assertThat(delayAfterTimeout()).isLessThanOrEqualTo(FeedTiming.REDIAL_MILLIS);
+    }
+
+    @Test
+    void finishesTheHandshakeOfAStandbyLinkAfterThePause() {
+        millisUntilDial();
+
+        pause(FeedTiming.ACCEPT_MILLIS_MAX + 1);
+        step(new FollowInput.Connected(STANDBY, ADDRESSES.get(1)));
+
+        assertThat(follower.hasStandby()).isTrue();
+    }
+
+    @Test
+    void waitsAfterEachTimeoutOfAStandbyLink() {
+        millisUntilDial();
+
+        assertThat(IntStream.range(0, 3).mapToObj(i -> delayAfterTimeout())).containsOnly(3 * HANDSHAKE_MILLIS);
     }
 
     @Test
