@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 
 /** The options that say when the change of one property begins and ends. */
 final class PlanOptions {
-    @Option(names = "--at", paramLabel = "TIME", description = "Make the change later: at a time such as 2026-12-27T00:00:00Z, or after a duration such as 8h.")
+    @Option(names = "--at", paramLabel = "TIME", description = "Make the change later: at a time such as 2999-01-01T00:00:00Z, or after a duration such as 8h.")
     @Nullable
     String at;
 

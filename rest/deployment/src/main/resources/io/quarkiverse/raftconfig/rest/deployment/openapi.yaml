@@ -2475,14 +2475,14 @@ components:
       in: query
       description: >-
         Make the change later: a time, or a duration from now. It is made at most once, and not if somebody changes the property before.
-      schema: {type: string, examples: ['2026-12-27T00:00:00Z', 8h]}
+      schema: {type: string, examples: ['2999-01-01T00:00:00Z', 8h]}
     RaftConfigUntil:
       name: until
       in: query
       description: >-
         Restore the earlier value then, unless somebody has changed the property meanwhile: a time, or a duration (`90s`, `10m`, `8h`,
         `2d`) from the begin of the change. Repeat the write to extend it.
-      schema: {type: string, examples: ['2026-12-27T00:00:00Z', 10m]}
+      schema: {type: string, examples: ['2999-01-01T00:00:00Z', 10m]}
     RaftConfigDryRun:
       name: dryRun
       in: query
