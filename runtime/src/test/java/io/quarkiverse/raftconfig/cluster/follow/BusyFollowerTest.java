@@ -131,9 +131,7 @@ class BusyFollowerTest {
         millisUntilDial();
 
         for (int i = 0; i < 20; i++) {
-            run(2);
-            step(new FollowInput.Closed(lastDialled));
-            assertThat(millisUntilDial()).isLessThanOrEqualTo(FeedTiming.TICK_MILLIS);
+            assertThat(delayAfterFailure(2)).isLessThanOrEqualTo(FeedTiming.TICK_MILLIS);
         }
     }
 
@@ -149,8 +147,12 @@ class BusyFollowerTest {
     }
 
     private long delayAfterTimeout() {
+        return delayAfterFailure(HANDSHAKE_MILLIS);
+    }
+
+    private long delayAfterFailure(long attemptMillis) {
         long link = lastDialled;
-        run(HANDSHAKE_MILLIS);
+        run(attemptMillis);
         step(new FollowInput.Closed(link));
         return millisUntil(() -> lastDialled > link);
     }
