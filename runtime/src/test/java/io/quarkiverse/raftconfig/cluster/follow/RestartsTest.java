@@ -115,6 +115,25 @@ class RestartsTest {
     }
 
     @Test
+    void followersThatAreReferredToOneAddressHaveNoStandbyLinkButFindAnotherSource() {
+        // given members that are full, and one of them has only one follower that serves
+        Tree tree = new Tree(1, new Tree.Options(154, 4, 150, 10, NEVER_MILLIS));
+        start(tree);
+        List<Follower> serving = tree.followers.subList(0, 4);
+        List<Follower> alone = serving.stream()
+                .filter(it -> serving.stream().filter(other -> other.source() == it.source()).count() == 1).toList();
+        assertThat(tree.followers).filteredOn(it -> !it.hasStandby()).isNotEmpty()
+                .allMatch(it -> alone.contains(it.source()));
+
+        // when
+        alone.get(0).kill();
+        tree.change();
+
+        // then only the killed follower lacks the change
+        assertThat(millisUntil(tree, () -> tree.checks.lost() == 1)).isLessThan(5_000);
+    }
+
+    @Test
     @Tag("core")
     void tenThousandFollowersHaveASourceWithinTwoSecondsOfAKill() {
         // given one follower that serves for each thousand, as the manual says
