@@ -19,6 +19,8 @@ import javax.net.ssl.SSLParameters;
 
 import org.jspecify.annotations.Nullable;
 
+import com.standardwebhooks.Webhook;
+import com.standardwebhooks.exceptions.WebhookVerificationException;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -34,10 +36,14 @@ final class WebhookReceiver implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Received> requests = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Webhook verifier;
     private volatile boolean needsClientCertificate;
 
-    /** @param headers by their names in lower case */
-    record Received(String path, Map<String, List<String>> headers, String body) {
+    /**
+     * @param headers by their names in lower case
+     * @param signatureError null if the signature was valid when the request arrived
+     */
+    record Received(String path, Map<String, List<String>> headers, String body, @Nullable String signatureError) {
 
         String id() {
             return Objects.requireNonNull(headers.get("webhook-id")).get(0);
@@ -74,8 +80,8 @@ final class WebhookReceiver implements AutoCloseable {
         server.createContext("/", exchange -> {
             Map<String, List<String>> headers = new HashMap<>();
             exchange.getRequestHeaders().forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values));
-            requests.add(new Received(exchange.getRequestURI().getPath(), headers,
-                    new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            requests.add(new Received(exchange.getRequestURI().getPath(), headers, body, signatureError(body, headers)));
             answer.handle(exchange);
         });
         server.setExecutor(threads);
@@ -85,6 +91,25 @@ final class WebhookReceiver implements AutoCloseable {
     static void respond(HttpExchange exchange, int status) throws IOException {
         exchange.sendResponseHeaders(status, -1);
         exchange.close();
+    }
+
+    /** Verifies each later request on arrival, because a signature is valid for only five minutes. */
+    void verifyWith(Webhook verifier) {
+        this.verifier = verifier;
+    }
+
+    @Nullable
+    String signatureError(String body, Map<String, List<String>> headers) {
+        Webhook present = verifier;
+        if (present == null) {
+            return "The receiver has no signing key";
+        }
+        try {
+            present.verify(body, headers);
+            return null;
+        } catch (WebhookVerificationException e) {
+            return e.toString();
+        }
     }
 
     void requireClientCertificate() {

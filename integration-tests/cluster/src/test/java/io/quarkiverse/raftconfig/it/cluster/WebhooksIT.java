@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.it.cluster;
 
 import static io.quarkiverse.raftconfig.it.cluster.Operator.soon;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.standardwebhooks.Webhook;
-import com.standardwebhooks.exceptions.WebhookVerificationException;
 
 import io.quarkiverse.raftconfig.it.cluster.WebhookReceiver.Received;
 import io.restassured.path.json.JsonPath;
@@ -55,7 +53,7 @@ class WebhooksIT {
     void noEventIsMissingOrOutOfOrderWhileLeadersAreKilled() throws Exception {
         try (Cluster store = start(3)) {
             // given three webhooks of orders
-            Webhook verifier = new Webhook(add(receiver.origin() + "/events").path("signingKey").asText());
+            receiver.verifyWith(new Webhook(add(receiver.origin() + "/events").path("signingKey").asText()));
             add(hanging.origin() + "/events");
             add(redirecting.origin() + "/events");
 
@@ -77,13 +75,13 @@ class WebhooksIT {
             List<Received> events = receiver.requests("/events");
             Map<String, String> firstBodies = new LinkedHashMap<>();
             for (Received event : events) {
-                verifier.verify(event.body(), event.headers());
+                assertThat(event.signatureError()).isNull();
                 assertThat(firstBodies.computeIfAbsent(event.id(), id -> event.body())).isEqualTo(event.body());
             }
             assertThat(firstBodies.values()).extracting(it -> JsonPath.from(it).getLong("data.revision")).isEqualTo(revisions);
             assertThat(firstBodies.values()).noneMatch(it -> it.contains("billing") || it.contains("canary"));
-            assertThatThrownBy(() -> verifier.verify(events.get(0).body() + " ", events.get(0).headers()))
-                    .isInstanceOf(WebhookVerificationException.class);
+            Received last = events.get(events.size() - 1);
+            assertThat(receiver.signatureError(last.body() + " ", last.headers())).contains("No matching signature");
             System.out.printf("%d events, %d repeated, %d kills%n", revisions.size(), events.size() - revisions.size(), KILLS);
 
             // and the other two have never got past their first event, and no redirect was followed
