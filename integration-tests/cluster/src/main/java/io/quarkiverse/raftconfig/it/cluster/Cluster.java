@@ -78,14 +78,14 @@ public final class Cluster implements AutoCloseable {
     }
 
     /** The list of members that {@link #of} gives to each, but with other hosts: {@code %s} stands for the node's id. */
-    static String members(String host, List<Integer> peerPorts) {
+    public static String members(String host, List<Integer> peerPorts) {
         return IntStream.range(0, peerPorts.size())
                 .mapToObj(i -> id(i) + "=" + host.formatted(id(i)) + ":" + peerPorts.get(i))
                 .collect(Collectors.joining(","));
     }
 
     /** As {@code openssl rand -base64 32} makes one. */
-    static String secret() {
+    public static String secret() {
         byte[] bytes = new byte[32];
         new SecureRandom().nextBytes(bytes);
         return Base64.getEncoder().encodeToString(bytes);
@@ -101,7 +101,7 @@ public final class Cluster implements AutoCloseable {
         return of(app, directory, jvmOptions, ports.subList(0, size), ports.subList(size, 2 * size), Map.of());
     }
 
-    static void delete(Path directory) {
+    public static void delete(Path directory) {
         if (!Files.exists(directory)) {
             return;
         }

@@ -83,7 +83,7 @@ public final class Replica implements AutoCloseable {
     }
 
     /** From now on, all replicas that run {@code jar} start with this archive of its classes. */
-    static void useArchive(Path jar, Path archive) {
+    public static void useArchive(Path jar, Path archive) {
         ARCHIVES.put(jar, archive);
     }
 

@@ -1,0 +1,242 @@
+package io.quarkiverse.raftconfig.it.cluster.commands;
+
+import static io.quarkiverse.raftconfig.it.cluster.fixtures.Operator.soon;
+import static io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage.ROOT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.quarkiverse.raftconfig.it.Ports;
+import io.quarkiverse.raftconfig.it.cluster.commands.Tutorial.Step;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
+
+/**
+ * Does what the tutorials and the README say, in a fresh copy of the project, and compares the output with the pages. There, a
+ * line {@code …} stands for any lines. The first tutorial builds what the others need.
+ * <p>
+ * {@code target/tutorials} has each command with its output. While you edit a page, {@code -Dtutorials.clone=DIRECTORY} keeps
+ * the copy and its build for the next run.
+ */
+@Tag("tutorials")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class TutorialsIT {
+    /** Where the pages have the reader's clone. */
+    private static final String SHOWN_CLONE = "/home/ann/quarkus-raft-config";
+    private static final Pattern PORT = Pattern.compile("\\b(?:8080|8090|7431)\\b");
+    /** What differs from run to run: times, ids, versions, numbers of requests, and the outcome of elections. */
+    private static final Pattern VARYING = Pattern.compile(String.join("|",
+            "\\d{4}-\\d\\d-\\d\\d[T ][\\d:.,]+Z?",
+            "(?<=started in )[\\d.]+s",
+            "\\b[0-9a-f]{12,}\\b",
+            "(?<=node-)[0-9a-f]+",
+            "\\S+ on JVM \\(powered by Quarkus [\\d.]+\\)",
+            "\\d+ HTTP requests on 1 route(?: \\(too few[^)]*\\))?",
+            "\\d+ of \\d+ requests fail; before, \\d+ of \\d+",
+            "(?<=executor-thread-)\\d+",
+            "(?<=\"leader\":\"orders-)[123]",
+            "(?<=leader )[abc]\\b|\\b[abc](?= +/q/health)",
+            "(?<=\"term\":|\"commitIndex\":) ?\\d+",
+            "(?<=term |commitIndex |kill -9 )\\d+"));
+    /** These only read, so they can be repeated until a server has started or a change has arrived. */
+    private static final Pattern READS = Pattern.compile("(?:(?:curl|grep|health|raft-config list)\\b.*\n)+");
+
+    private final Map<String, String> ports = new HashMap<>();
+    private Path clone;
+    private Path repository;
+
+    @BeforeAll
+    void copyTheProject(@TempDir Path temporary) throws IOException {
+        Path directory = Path.of(System.getProperty("tutorials.clone", temporary.toString())).toAbsolutePath();
+        clone = Files.createDirectories(directory.resolve("quarkus-raft-config")).toRealPath();
+        repository = directory.resolve("repository");
+        try (Terminal terminal = new Terminal(ROOT, temporary, Map.of())) {
+            for (String file : terminal.run("git ls-files -z --cached --others --exclude-standard").success().split("\0", -1)) {
+                if (Files.isRegularFile(ROOT.resolve(file))) {
+                    Files.createDirectories(clone.resolve(file).getParent());
+                    Files.copy(ROOT.resolve(file), clone.resolve(file), StandardCopyOption.COPY_ATTRIBUTES,
+                            StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+        }
+        // On a terminal, curl shows no progress.
+        Files.writeString(clone.resolve(".curlrc"), "no-progress-meter\n");
+        Stream.of("8080", "8090", "7431").forEach(it -> ports.put(it, String.valueOf(Ports.free())));
+    }
+
+    @Test
+    @Order(1)
+    void yourFirstLiveChange() throws IOException {
+        follow("docs/tutorials/first-change.md", portsOfTheSample(), Map.of());
+    }
+
+    @Test
+    @Order(2)
+    void addItToYourService() throws IOException {
+        String store = "store/run --no-build";
+
+        follow("docs/tutorials/add-to-your-service.md",
+                Map.of("QUARKUS_HTTP_HOST", "127.0.0.1", "QUARKUS_HTTP_PORT", ports.get("8080"),
+                        "QUARKUS_HTTP_TEST_PORT", String.valueOf(Ports.free()),
+                        "QUARKUS_RAFT_CONFIG_FOLLOW", "127.0.0.1:" + ports.get("7431")),
+                Map.of(store, "rm -rf store/local; " + store + " --port 8090 --followers-port 7431"));
+    }
+
+    @Test
+    @Order(3)
+    void aDayOfChanges() throws IOException {
+        follow("docs/tutorials/a-day-of-changes.md", portsOfTheSample(), Map.of());
+    }
+
+    @Test
+    @Order(4)
+    void embedTheStore() throws IOException {
+        // The page appends the number of a replica to 808 and to 742.
+        int http = threeFreePorts();
+        int peers = threeFreePorts();
+        String members = Stream.of(1, 2, 3).map(it -> "orders-" + it + "=127.0.0.1:" + peers + it)
+                .collect(Collectors.joining(","));
+
+        follow("docs/tutorials/embed-the-store.md", Map.of("QUARKUS_RAFT_CONFIG_MEMBERS", members), Map.of(":808", ":" + http,
+                "port=808", "port=" + http, "port=742", "port=" + peers));
+    }
+
+    @Test
+    @Order(5)
+    void theReadme() throws IOException {
+        follow("README.md", portsOfTheSample(), Map.of());
+    }
+
+    /** @param replacements give the commands of the page free ports */
+    private void follow(String page, Map<String, String> variables, Map<String, String> replacements) throws IOException {
+        Tutorial tutorial = Tutorial.read(page);
+        SoftAssertions softly = new SoftAssertions();
+        String sample = withoutIndentation(sourcesOfTheSample());
+        tutorial.excerpts().forEach(it -> softly.assertThat(sample.contains(withoutIndentation(it)))
+                .as("the sample has%n%s", it).isTrue());
+        assertThat(tutorial.steps()).hasSizeGreaterThan(5);
+
+        String name = page.replaceAll(".*/|\\.md", "");
+        Path files = Files.createTempDirectory(Files.createDirectories(Path.of("target/tutorials").toAbsolutePath()), name);
+        try (Terminal terminal = new Terminal(clone, files, environment(variables))) {
+            for (Step step : tutorial.steps()) {
+                String commands = step.commands().replace(SHOWN_CLONE, clone.toString());
+                for (var replacement : replacements.entrySet()) {
+                    commands = commands.replace(replacement.getKey(), replacement.getValue());
+                }
+                perform(step, PORT.matcher(commands).replaceAll(it -> ports.get(it.group())), terminal, softly);
+            }
+        } finally {
+            softly.assertAll();
+        }
+    }
+
+    private void perform(Step step, String commands, Terminal terminal, SoftAssertions softly) throws IOException {
+        if (step.action() == Tutorial.Action.STOP) {
+            terminal.interrupt();
+        } else if (step.output() == null) {
+            terminal.run(commands).success();
+        } else if (step.action() == Tutorial.Action.START) {
+            // The last line of the page shows that the server is ready. If it is not, the other steps make no sense.
+            String lastLine = step.output().lines().filter(it -> !it.equals("…")).reduce("", (earlier, later) -> later);
+            String output = terminal.start(commands, it -> matches("…\n" + lastLine + "\n…", it));
+            assertThat(matches(step.output(), output)).as(difference(step, output)).isTrue();
+        } else {
+            Instant deadline = Instant.now().plusSeconds(READS.matcher(commands).matches() ? 80 : 0);
+            String output = soon().atMost(Duration.ofMinutes(20)).pollInterval(Duration.ofSeconds(1)).until(
+                    () -> terminal.run(commands).output(),
+                    it -> matches(Objects.requireNonNull(step.output()), it) || Instant.now().isAfter(deadline));
+            softly.assertThat(matches(step.output(), output)).as(difference(step, output)).isTrue();
+        }
+    }
+
+    private static String difference(Step step, String output) {
+        return "%n%sThe page shows:%n%sThe output is:%n%s".formatted(step.commands(), step.output(), output);
+    }
+
+    private boolean matches(String shown, String output) {
+        String real = output.replace(clone.toString(), SHOWN_CLONE).replaceAll("(?m)^Picked up JAVA_TOOL_OPTIONS.*\n", "")
+                .replaceAll("\u001b\\[[\\d;]*m", "");
+        for (var port : ports.entrySet()) {
+            real = real.replace(":" + port.getValue(), ":" + port.getKey());
+        }
+        String pattern = masked(shown).lines().map(it -> it.equals("…") ? "(?s:.*\n)?" : Pattern.quote(it + "\n"))
+                .collect(Collectors.joining());
+        return masked(real).matches(pattern);
+    }
+
+    /** The width of a column depends on what varies, so spaces don't count either. */
+    private static String masked(String text) {
+        return withoutIndentation(VARYING.matcher(text).replaceAll("*")).replaceAll(" +", " ") + "\n";
+    }
+
+    private static String withoutIndentation(String text) {
+        return text.strip().lines().map(String::strip).collect(Collectors.joining("\n"));
+    }
+
+    private Map<String, String> portsOfTheSample() {
+        return Map.of("ORDERS_PORT", ports.get("8080"), "STORE_PORT", ports.get("8090"), "FOLLOWERS_PORT", ports.get("7431"));
+    }
+
+    private Map<String, String> environment(Map<String, String> variables) throws IOException {
+        Map<String, String> environment = new HashMap<>(variables);
+        Path java = Path.of(System.getProperty("java.home"));
+        environment.put("JAVA_HOME", java.toString());
+        environment.put("PATH", java.resolve("bin") + ":" + System.getenv("PATH"));
+        environment.put("XDG_CONFIG_HOME", clone.toString());
+        environment.put("CURL_HOME", clone.toString());
+        environment.put("RAFT_CONFIG_TIMEOUT", "60s");
+        environment.put("JAVA_TOOL_OPTIONS",
+                "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC " + String.join(" ", LongLimits.PROPERTIES));
+        // Maven reads the user's repository, but installs into one of this test.
+        String own = System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository");
+        // Between releases, the sample names the last one.
+        String version = element("<version>", Files.readString(ROOT.resolve("pom.xml")));
+        environment.put("MAVEN_ARGS", "-B -Ddebug=false -Dquarkus.analytics.disabled=true -Dmaven.repo.local=" + repository
+                + " -Dmaven.repo.local.tail=" + own + " -Draft-config.version=" + version);
+        return environment;
+    }
+
+    private static String element(String startTag, String xml) {
+        int start = xml.indexOf(startTag) + startTag.length();
+        return xml.substring(start, xml.indexOf('<', start));
+    }
+
+    private static String sourcesOfTheSample() throws IOException {
+        String pom = Files.readString(ROOT.resolve("examples/orders/pom.xml"));
+        StringBuilder sources = new StringBuilder(pom.replace("${raft-config.version}", element("<raft-config.version>", pom)));
+        try (Stream<Path> files = Files.walk(ROOT.resolve("examples/orders/src"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                sources.append(Files.readString(file));
+            }
+        }
+        return sources.toString();
+    }
+
+    /** Returns a number that gives a free port with 1, 2 or 3 appended. */
+    private static int threeFreePorts() {
+        return Stream.generate(() -> Ports.free() / 10)
+                .filter(tens -> Stream.of(1, 2, 3).allMatch(it -> Ports.isFree(tens * 10 + it))).findFirst().orElseThrow();
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quarkiverse.raftconfig.it.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,83 @@
+package io.quarkiverse.raftconfig.it.cluster.updates;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
+
+/**
+ * The application as the released version builds it, from this repository's history. It is built once and kept below
+ * {@code target}.
+ */
+final class ReleasedApp {
+    private static final Path REPOSITORY = Path.of("..", "..").toAbsolutePath().normalize();
+    private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
+    /** {@code package} installs nothing: the modules of the released version find each other in the reactor. */
+    private static final List<String> BUILD = List.of("./mvnw", "-B", "package", "-pl", "integration-tests/app", "-am",
+            "-Dmaven.test.skip", "-DskipExtensionValidation", "-Dformatter.skip", "-Dimpsort.skip");
+
+    private final String commit;
+    private final Path directory;
+    private final Path log;
+
+    private ReleasedApp(String commit, Path directory) {
+        this.commit = commit;
+        this.directory = directory;
+        this.log = directory.resolve("build.log");
+    }
+
+    /** The packaged application. Fails the test, with the reason, if it can't be built. */
+    static Path jar() {
+        String commit = ThreeReplicas.required("released.commit");
+        Path directory = Path.of(ThreeReplicas.required("released.directory"), commit).toAbsolutePath();
+        Path app = directory.resolve("quarkus-app");
+        try {
+            if (!Files.exists(app)) {
+                new ReleasedApp(commit, directory).build(app);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("could not build the released version in " + directory, e);
+        }
+        return app.resolve("quarkus-run.jar");
+    }
+
+    private void build(Path app) throws IOException {
+        Path source = directory.resolve("source");
+        Path archive = directory.resolve("source.tar");
+        Files.createDirectories(source);
+        Files.deleteIfExists(log);
+        if (!run(REPOSITORY, List.of("git", "archive", "--output=" + archive, commit))) {
+            throw new IOException(
+                    "commit " + commit + " is not in the git history. In a shallow clone, run: git fetch --unshallow");
+        }
+        System.out.printf("building the released version, commit %s; its output goes to %s%n", commit, log);
+        if (!run(source, List.of("tar", "-xf", archive.toString())) || !run(source, BUILD)) {
+            throw new IOException("commit " + commit + " could not be built. See " + log + ", and run this in " + source + ": "
+                    + String.join(" ", BUILD));
+        }
+        // Only a complete build gets the name under which the next run looks for it.
+        Files.move(source.resolve("integration-tests/app/target/quarkus-app"), app);
+    }
+
+    /** @return whether it succeeded */
+    private boolean run(Path where, List<String> command) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command).directory(where.toFile()).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        // As in .mvn/jvm.config, which the released versions don't have in this form.
+        builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        Process process = builder.start();
+        try {
+            return process.waitFor(BUILD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS) && process.exitValue() == 0;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while " + command + " ran", e);
+        } finally {
+            process.destroy();
+        }
+    }
+}
