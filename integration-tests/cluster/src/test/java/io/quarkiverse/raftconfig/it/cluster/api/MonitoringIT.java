@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -39,7 +39,7 @@ import io.restassured.response.Response;
 
 /** The alerts and the dashboard of {@code k8s/monitoring}, in a Prometheus that scrapes three nodes. */
 @ExtendWith(FleetOfTest.class)
-@EnabledIfSystemProperty(named = "monitoring", matches = "true", disabledReason = "runs in the stage monitoring")
+@Tag("monitoring")
 class MonitoringIT {
     private static final Path FILES = Path.of("../../k8s/monitoring").toAbsolutePath().normalize();
     private static final Path DIRECTORY = ThreeReplicas.directory(MonitoringIT.class).toAbsolutePath().resolve("prometheus");

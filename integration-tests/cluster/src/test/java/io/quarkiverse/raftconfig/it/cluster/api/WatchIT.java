@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.WatchReader;
  * {@code -Dcluster.transactions=10000} for a figure.
  */
 @Tag("processes")
+@Tag("long")
 class WatchIT {
     /** Each transaction has a key of its own, and none expires as soon as all are written. */
     @RegisterExtension

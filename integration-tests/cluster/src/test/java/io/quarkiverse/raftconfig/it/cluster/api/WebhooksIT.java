@@ -35,6 +35,7 @@ import io.restassured.path.json.JsonPath;
 
 /** The ready-made store sends webhooks over HTTP. The stage {@code long} sends 1,000 events, and kills the leader ten times. */
 @Tag("processes")
+@Tag("long")
 class WebhooksIT {
 
     private static final int KILLS = Boolean.getBoolean("cluster.long") ? 10 : 1;

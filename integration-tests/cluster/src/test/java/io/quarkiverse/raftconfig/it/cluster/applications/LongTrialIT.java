@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.it.Ports;
@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.StoreMembers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /** The command tries a value for 15 minutes, through an nginx that closes a connection after a silent minute. */
-@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
+@Tag("long")
 class LongTrialIT {
     private static final Path DIRECTORY = ThreeReplicas.directory(LongTrialIT.class);
     private static final Duration TRIAL = Duration.ofMinutes(15);

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -45,7 +45,7 @@ import io.quarkiverse.raftconfig.it.cluster.network.Network;
 import io.quarkiverse.raftconfig.it.cluster.network.RelayedReplicas;
 
 /** Applications without this extension, with the code and the settings of {@code docs/how-to/other-applications.md}. */
-@EnabledIfSystemProperty(named = "cluster.spring-boot", matches = ".+", disabledReason = "runs in the stage other-applications")
+@Tag("other-applications")
 @ExtendWith(RelayedReplicas.class)
 class OtherApplicationsIT {
     private static final Path PAGE = Path.of("..", "..", "docs", "how-to/other-applications.md");

@@ -21,7 +21,6 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -38,7 +37,6 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
  * that has a JDBC pool and a reactive pool. The page's users take turns, and the one that is not in use is locked.
  */
 @Tag("tutorials")
-@EnabledIfSystemProperty(named = "cluster.postgresql", matches = ".+", disabledReason = "runs in the stage tutorials")
 class ConnectionsPageIT {
     private static final Path DIRECTORY = ThreeReplicas.directory(ConnectionsPageIT.class);
     private static final String PREPARE = "Prepare the service";

@@ -15,6 +15,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ClusterTest;
  * build, or {@code -Dcluster.kills=30}. {@code Load fail-over} measures the time.
  */
 @Tag("processes")
+@Tag("long")
 @ClusterTest
 class FailoverIT {
     @BeforeAll

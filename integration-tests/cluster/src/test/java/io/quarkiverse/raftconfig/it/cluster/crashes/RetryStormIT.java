@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.LongStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
  * Clients that repeat their writes all the time, while leaders are killed and come back by a snapshot. As many kills as in
  * {@link FailoverIT}.
  */
-@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
+@Tag("long")
 class RetryStormIT {
     private static final int KILLS = Integer.getInteger("cluster.kills", 2);
     private static final long SEED = Long.getLong("faults.seed", System.nanoTime());

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
  * the log before it is cut.
  */
 @ExtendWith(SnapshottingReplicas.class)
-@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
+@Tag("long")
 class SnapshotKillIT {
     private static final int KILLS = Integer.getInteger("cluster.snapshot-kills", 0);
     private static final long SEED = Long.getLong("faults.seed", System.nanoTime());

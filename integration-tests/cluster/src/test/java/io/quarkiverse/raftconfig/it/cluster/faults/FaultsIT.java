@@ -33,6 +33,7 @@ import io.quarkiverse.raftconfig.it.cluster.network.RelayedReplicas;
  * scenario that counts elections is repeated after a {@linkplain Stalls stall}. {@code Load faults} measures the times.
  */
 @Tag("processes")
+@Tag("long")
 @Tag("alone")
 @ExtendWith(RelayedReplicas.class)
 class FaultsIT {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.it.cluster.network.RelayedReplicas;
  * {@code soak}. Its memory does not grow with the time: what clients did is judged, round by round, and forgotten.
  */
 @ExtendWith(RelayedReplicas.class)
-@EnabledIfSystemProperty(named = "soak.minutes", matches = "[0-9]+", disabledReason = "runs in the stage soak")
+@Tag("soak")
 class SoakIT {
     private static final int CLIENTS = 12;
     private static final Duration EVERY = Duration.ofSeconds(10);

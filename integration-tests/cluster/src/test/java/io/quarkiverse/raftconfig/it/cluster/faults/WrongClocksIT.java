@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.cluster.faults;
 
+import static io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas.required;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.time.Duration;
@@ -7,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -22,7 +23,7 @@ import io.quarkiverse.raftconfig.it.cluster.network.RelayedReplicas;
  * users were promised is checked. Run by the profile {@code soak}.
  */
 @ExtendWith(RelayedReplicas.class)
-@EnabledIfSystemProperty(named = "soak.minutes", matches = "[0-9]+", disabledReason = "runs in the stage soak")
+@Tag("soak")
 class WrongClocksIT {
     private static final List<Duration> WRONG = List.of(Duration.ofHours(1), Duration.ofHours(-1));
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -32,7 +33,7 @@ class WrongClocksIT {
     void promisesAreKeptWhateverAClockShows(Cluster cluster, Network network) {
         WrongClock clock = WrongClock.compiledIn(ThreeReplicas.directory(WrongClocksIT.class).resolve("clock"));
         assumeTrue(clock != null, "this test needs Linux and a C compiler (cc)");
-        Duration duration = Duration.ofMinutes(Long.getLong("soak.minutes")).dividedBy(WRONG.size());
+        Duration duration = Duration.ofMinutes(Long.parseLong(required("soak.minutes"))).dividedBy(WRONG.size());
         long seed = Long.getLong("faults.seed", System.nanoTime());
         System.out.printf("wrong clocks: %s each, seed %d%n", duration, seed);
         var random = new SplittableRandom(seed);

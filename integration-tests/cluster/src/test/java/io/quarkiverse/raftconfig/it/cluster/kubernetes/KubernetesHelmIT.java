@@ -19,14 +19,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage;
 import io.restassured.path.json.JsonPath;
 
 /** {@code k8s/chart} on a real Kubernetes, by the commands of {@code docs/how-to/helm.md}. */
-@EnabledIfSystemProperty(named = "kubernetes.directory", matches = ".+", disabledReason = "runs in the stage kubernetes")
+@Tag("kubernetes")
 class KubernetesHelmIT {
 
     private static final String PAGE = "how-to/helm.md";

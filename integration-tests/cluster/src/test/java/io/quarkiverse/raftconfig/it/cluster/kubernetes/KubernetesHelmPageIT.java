@@ -16,8 +16,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.it.cluster.manifests.Manifests;
  * The chart where a company has it: in a namespace with the Pod Security level {@code restricted}, as a dependency, and with
  * either version of Helm. The commands are those of the chart's notes and of the manual, one after the other.
  */
-@EnabledIfSystemProperty(named = "kubernetes.directory", matches = ".+", disabledReason = "runs in the stage kubernetes")
+@Tag("kubernetes")
 class KubernetesHelmPageIT {
     private static final String RELEASED = "6beb7a6c";
     private static final String CREATE = "kubectl create namespace config\n";

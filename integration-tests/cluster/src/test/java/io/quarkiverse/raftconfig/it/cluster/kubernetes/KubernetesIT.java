@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,7 +31,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 import io.quarkiverse.raftconfig.it.cluster.manifests.Manifests;
 
 /** The manifests on a real Kubernetes: those of {@code k8s/}, and the one that {@code quarkus-kubernetes} generates. */
-@EnabledIfSystemProperty(named = "kubernetes.directory", matches = ".+", disabledReason = "runs in the stage kubernetes")
+@Tag("kubernetes")
 class KubernetesIT {
     private static final Path OPERATIONS = Manifests.DIRECTORY.resolveSibling("docs/how-to/operations.md");
     private static final Duration STOP_MAX = Duration.ofSeconds(20);

@@ -12,8 +12,8 @@ import java.util.List;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage;
 import io.restassured.path.json.JsonPath;
@@ -22,7 +22,7 @@ import io.restassured.path.json.JsonPath;
  * {@code k8s/store} and services with generated manifests on a real Kubernetes, by the commands of
  * {@code docs/how-to/store.md}.
  */
-@EnabledIfSystemProperty(named = "kubernetes.directory", matches = ".+", disabledReason = "runs in the stage kubernetes")
+@Tag("kubernetes")
 class KubernetesStoreIT {
     private static final List<String> CHANGES = StorePage.blocks("Change a value");
     private static final String TOKENS = "raft-config token list --app orders --json";

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.it.Ports;
@@ -31,7 +31,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
  * three, and
  * the orders are a Deployment that is scaled. Real processes take the place of pods.
  */
-@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
+@Tag("long")
 class DeploymentIT {
     private static final Path DOCS = Path.of("..", "..", "docs");
     private static final String PORT = "7431";

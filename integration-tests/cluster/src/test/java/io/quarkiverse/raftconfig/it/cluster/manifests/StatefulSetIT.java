@@ -24,6 +24,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.SteadyWrites;
  * has generated for the shop; real processes take the place of pods.
  */
 @Tag("processes")
+@Tag("long")
 class StatefulSetIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final int MOST = Integer.getInteger("cluster.pods", 5);

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.it.Ports;
@@ -39,7 +39,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ClusterTest;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 
 /** What can only go wrong in a native executable, or between executables and JVMs. */
-@EnabledIfSystemProperty(named = "cluster.executable", matches = ".+", disabledReason = "runs in the stage native")
+@Tag("native")
 @ClusterTest
 class ExecutableIT {
 

@@ -8,8 +8,8 @@ import java.util.List;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.ClassTemplate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import io.quarkiverse.raftconfig.it.cluster.Replica;
@@ -25,7 +25,7 @@ import io.restassured.response.Response;
 @ClassTemplate
 @ExtendWith(Repetitions.class)
 @ExtendWith(FleetOfTest.class)
-@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
+@Tag("long")
 class MembershipIT {
     @Test
     void membersChangeWhileWritesGoOnAndNoneIsLost(Fleet fleet) {

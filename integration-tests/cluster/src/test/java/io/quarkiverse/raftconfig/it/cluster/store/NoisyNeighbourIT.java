@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
@@ -41,7 +40,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
  * It prints how long the writes of the others take. That figure needs a quiet machine, so nothing is asserted about it.
  */
 @Tag("alone")
-@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
+@Tag("long")
 class NoisyNeighbourIT {
     private static final String SETTING = "quarkus.raft-config.";
     private static final String API = "/raft-config/v1/";

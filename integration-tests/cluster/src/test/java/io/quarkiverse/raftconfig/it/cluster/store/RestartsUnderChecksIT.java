@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
  * The members of the ready-made store restart one by one, while {@code orders} checks writes and tries a value.
  * {@code RollingRestartsTest} has many more orders of events, in virtual time.
  */
-@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
+@Tag("long")
 class RestartsUnderChecksIT {
     private static final Path DIRECTORY = ThreeReplicas.directory(RestartsUnderChecksIT.class);
     private static final String REBATE = "%25orders.prices.rebate-percent";

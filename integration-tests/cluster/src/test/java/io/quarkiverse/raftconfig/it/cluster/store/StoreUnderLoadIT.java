@@ -19,7 +19,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
@@ -30,7 +29,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /** Three members of the ready-made store, with the options of their image and the default time limits. */
 @Tag("alone")
-@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
+@Tag("long")
 class StoreUnderLoadIT {
     /** That of the readiness probe in the chart. */
     private static final int PROBE_TIMEOUT_MILLIS = 2_000;

@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import io.quarkiverse.raftconfig.it.FileKind;
 import io.quarkiverse.raftconfig.it.FileKind.Shape;
@@ -47,7 +46,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
  * another team writes ten times a second. The times of its writes need a quiet machine.
  */
 @Tag("alone")
-@EnabledIfSystemProperty(named = "cluster.long", matches = "true", disabledReason = "runs in the stage long")
+@Tag("long")
 class WorstInputsIT {
     private static final String TEAM = "orders";
     private static final String JSON = "application/json";

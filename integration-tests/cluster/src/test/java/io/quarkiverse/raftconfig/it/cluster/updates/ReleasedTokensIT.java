@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
@@ -41,7 +40,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
  * </pre>
  */
 @Tag("alone")
-@EnabledIfSystemProperty(named = "released.commit", matches = ".+", disabledReason = "runs in the stage update")
+@Tag("all-updates")
 class ReleasedTokensIT {
 
     private static final String SETTING = "quarkus.raft-config.";

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -41,7 +41,7 @@ import io.restassured.specification.RequestSpecification;
 
 /** Replicas of the released version and of this one in the same cluster. Run by the profile {@code released}. */
 @ExtendWith(FleetOfTest.class)
-@EnabledIfSystemProperty(named = "released.commit", matches = ".+", disabledReason = "runs in the stage update")
+@Tag("all-updates")
 class ReleasedVersionIT {
     private static final String API = "/raft-config/v1/";
     private static final String SETTINGS = "quarkus.raft-config.";
@@ -57,6 +57,7 @@ class ReleasedVersionIT {
     }
 
     @Test
+    @Tag("update")
     void replicasAreUpdatedAndRolledBackOneByOneWhileWritesGoOn(Fleet fleet) {
         // given three replicas of the released version that remember a key for each write, a watch, and a key that was used
         List<Replica> replicas = fleet.running(released).inPlainText().with("idempotency.keys", "100000").found("a", "b", "c");
