@@ -1,53 +1,68 @@
 package io.quarkiverse.raftconfig.it.cluster.applications;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.LoadedClasses;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
- * What the extension adds to each start of the shop, which also has a {@code @ConfigScoped} bean. Loading classes takes most of
- * that time. If one of these numbers is exceeded: does each start need the new classes, or could they load when they are used?
- * {@code Load start-up} shows the time.
+ * Loading classes takes most of the time that the extension adds to a start, so a replica must not load the libraries that its
+ * role does not need. {@code Load start-up} measures the time and counts the classes.
  */
 class StartIT {
-    /** The parts of this extension, and the libraries that only it brings. */
-    private static final Map<String, Integer> CLASSES_MAX = Map.of(
-            "io.quarkiverse.raftconfig", 2_020,
-            "org.mapdb", 220,
-            "org.eclipse.collections", 70);
+    /** MapDB, and the large libraries that it brings. */
+    private static final List<String> STORAGE = List.of("org.mapdb", "org.eclipse.collections", "kotlin");
+
+    @TempDir
+    private Path directory;
 
     @Test
-    void loadsNoMoreClassesThanItNeeds(@TempDir Path directory) throws Exception {
-        // given a cluster of one that writes down each class that it loads
-        Path log = directory.resolve("classes.log");
+    void onlyAMemberLoadsMapDb() throws IOException {
+        // given a member and a follower of the same jar, which log each class that they load
+        Path memberLog = directory.resolve("member-classes.log");
+        Path followerLog = directory.resolve("follower-classes.log");
+        try (Cluster cluster = Cluster.of(ThreeReplicas.jar(), directory, loggingClassesTo(memberLog), 1);
+                Followers followers = new Followers(cluster, directory, loggingClassesTo(followerLog))) {
+            Replica follower = followers.make("follower");
+            follower.useApp(ThreeReplicas.jar());
+
+            // when both have started, and the follower has received a change
+            cluster.start();
+            follower.start();
+            follower.awaitReady(Cluster.START_TIMEOUT);
+            cluster.replicas().get(0).put("shop.banner", "Changed");
+            await().atMost(Cluster.START_TIMEOUT)
+                    .until(() -> follower.get("/raft-config/v1/properties/shop.banner").body().contains("Changed"));
+
+            // then only the member has loaded the libraries of the storage
+            assertThat(LoadedClasses.byPackage(memberLog).keySet()).containsAll(STORAGE);
+            assertThat(LoadedClasses.byPackage(followerLog).keySet()).contains("io.quarkiverse.raftconfig")
+                    .noneMatch(name -> STORAGE.stream().anyMatch(name::startsWith));
+
+            // and the member uses MapDB's store without its DB and the factories of collections, which load far more classes
+            assertThat(Files.readAllLines(memberLog)).anyMatch(line -> line.startsWith("org.mapdb.StoreDirect "))
+                    .noneMatch(line -> line.startsWith("org.mapdb.DB "))
+                    .noneMatch(line -> line.startsWith("org.eclipse.collections.impl.factory."));
+        }
+    }
+
+    private static List<String> loggingClassesTo(Path log) {
         List<String> options = new ArrayList<>(LongLimits.JVM);
         options.add(LoadedClasses.option(log));
-        try (Replica replica = new Replica("a", Ports.free(), directory,
-                ThreeReplicas.jar(), options, Map.of())) {
-
-            // when it has started, and has made the first write, whose classes it loads beside the start
-            replica.start();
-            replica.awaitReady(Cluster.START_TIMEOUT);
-            replica.put("shop.banner", "Hello");
-
-            // then it has not loaded more than it needs
-            Map<String, Integer> classes = LoadedClasses.byPackage(log);
-            assertThat(CLASSES_MAX).allSatisfy((name, max) -> assertThat(classes.entrySet().stream()
-                    .filter(it -> it.getKey().startsWith(name)).mapToInt(Map.Entry::getValue).sum())
-                    .as(name).isPositive().isLessThanOrEqualTo(max));
-        }
+        return options;
     }
 }
