@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.it.cluster.manifests;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -22,14 +23,16 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the nightly job of {@code k8s/backup.yaml} keeps, and what it deletes. */
-class BackupJobTest {
+/** What the nightly job of {@code k8s/backup.yaml} keeps, and what it deletes. Needs {@code curl}. */
+@Tag("processes")
+class BackupJobIT {
     private static final String BACKUP = "RAFTCFBK\0\1 and the rest";
     private static final String WHOLE = "HTTP/1.1 200 OK\r\nContent-Length: " + BACKUP.length() + "\r\n\r\n" + BACKUP;
 
@@ -68,7 +71,7 @@ class BackupJobTest {
 
     @ParameterizedTest
     @MethodSource
-    void failsAndKeepsWhatItHasWithout(String reason, String sent) throws IOException {
+    void failsAndKeepsWhatItHasWithout(String reason, String cause, String sent) throws IOException {
         // given old backups, and a server that does not send another one
         List<String> old = store(20, BACKUP);
         response = sent;
@@ -76,25 +79,30 @@ class BackupJobTest {
         // when the job runs
         BackupJob.Run run = run(Map.of());
 
-        // then it fails, and changes nothing
+        // then it fails because of that response, and changes nothing
         assertThat(run.exitCode()).as(reason + ": " + run.output()).isNotZero();
-        assertThat(run.output()).isNotBlank();
+        assertThat(run.output()).as(reason).containsPattern(cause);
+        assertThat(requests).containsExactly("GET /backup");
         assertThat(files()).isEqualTo(old);
     }
 
+    /** The texts of curl depend on its version, but its codes don't: 18 is a partial body, and 52 an empty reply. */
     static Stream<Arguments> failsAndKeepsWhatItHasWithout() {
         String half = BACKUP.substring(0, 12);
-        return Map.of(
-                "a login", "HTTP/1.1 401 Unauthorized\r\nContent-Length: 0\r\n\r\n",
-                "a login, with a redirect", "HTTP/1.1 302 Found\r\nLocation: /login.html\r\nContent-Length: 0\r\n\r\n",
-                "a login, with a page", "HTTP/1.1 200 OK\r\nContent-Length: 13\r\n\r\n<html></html>",
-                "a body", "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n",
-                "a response", "",
-                "the end of the body", "HTTP/1.1 200 OK\r\nContent-Length: " + BACKUP.length() + "\r\n\r\n" + half,
-                "the last chunk", "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nc\r\n" + half + "\r\n",
-                "a length", "HTTP/1.1 200 OK\r\n\r\n" + half,
-                "a leader", "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 2\r\n\r\n{}")
-                .entrySet().stream().map(it -> Arguments.of(it.getKey(), it.getValue()));
+        return Stream.of(
+                arguments("a login", "curl: .*error: 401", "HTTP/1.1 401 Unauthorized\r\nContent-Length: 0\r\n\r\n"),
+                arguments("a login, with a redirect", "returned status 302",
+                        "HTTP/1.1 302 Found\r\nLocation: /login.html\r\nContent-Length: 0\r\n\r\n"),
+                arguments("a login, with a page", "returned something else",
+                        "HTTP/1.1 200 OK\r\nContent-Length: 13\r\n\r\n<html></html>"),
+                arguments("a body", "returned something else", "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"),
+                arguments("a response", "curl: \\(52\\)", ""),
+                arguments("the end of the body", "curl: \\(18\\)",
+                        "HTTP/1.1 200 OK\r\nContent-Length: " + BACKUP.length() + "\r\n\r\n" + half),
+                arguments("the last chunk", "curl: \\(18\\)",
+                        "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nc\r\n" + half + "\r\n"),
+                arguments("a length", "returned a body without a length", "HTTP/1.1 200 OK\r\n\r\n" + half),
+                arguments("a leader", "curl: .*error: 503", "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 2\r\n\r\n{}"));
     }
 
     @Test
