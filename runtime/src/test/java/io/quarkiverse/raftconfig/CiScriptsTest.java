@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts in {@code .ci} check versions before they depend on them. Stand-ins replace the programs and the installers. */
+@Tag("slow") // Needs bash, and the default build may need only a JDK.
 @EnabledOnOs({ OS.LINUX, OS.MAC })
 class CiScriptsTest {
     private static final Path CI = Path.of("../.ci").toAbsolutePath().normalize();
