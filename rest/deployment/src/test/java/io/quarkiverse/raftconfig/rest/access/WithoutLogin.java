@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.rest.access;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.hamcrest.Matchers.nullValue;
 
 import java.io.IOException;
@@ -17,16 +16,12 @@ public final class WithoutLogin {
     private WithoutLogin() {
     }
 
-    /** Requests every route, as a program and, if it is installed, with {@code curl -f}. */
+    /** Requests every route, as a program and with {@code curl -f}, which must be installed. */
     public static void everyRouteReturnsAnError(String api) throws IOException, InterruptedException {
         for (String operation : ApiOperations.all(api)) {
             String[] route = route(operation);
             given().redirects().follow(false).request(route[0], route[1]).then().statusCode(401)
                     .contentType("application/problem+json").header("Location", nullValue()).header("Set-Cookie", nullValue());
-        }
-        assumeThat(isCurlInstalled()).as("curl is installed").isTrue();
-        for (String operation : ApiOperations.all(api)) {
-            String[] route = route(operation);
             assertThat(curl("-f", "--max-time", "60", "-X", route[0], "http://localhost:" + RestAssured.port + route[1]))
                     .as("exit code of curl -f for %s", operation).isEqualTo(HTTP_ERROR);
         }
@@ -34,14 +29,6 @@ public final class WithoutLogin {
 
     private static String[] route(String operation) {
         return operation.replaceAll("\\{\\w+}", "a").split(" ", 2);
-    }
-
-    private static boolean isCurlInstalled() throws InterruptedException {
-        try {
-            return curl("--version") == 0;
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private static int curl(String... arguments) throws IOException, InterruptedException {

@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.rest.docs;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -44,7 +43,7 @@ class WatchPageTest {
 
     @Test
     void aPageReconnectsAfterItWasRejected() throws Exception {
-        assumeThat(hasEventSource()).as("Node.js 20.18 or later is not installed, so the page can't be tried.").isTrue();
+        assertThat(hasEventSource()).as("Node.js 20.18 or later is installed").isTrue();
         Path log = Files.createTempFile(Path.of("target"), "page-", ".log");
 
         // given a page whose stream is rejected, because another client has the only one
