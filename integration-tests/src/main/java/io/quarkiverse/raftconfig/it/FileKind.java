@@ -24,6 +24,25 @@ public enum FileKind {
     public record Shape(int names, int nameLength, int depth, int valueLength, int comments) {
     }
 
+    /** The respects in which a file can be large. */
+    public enum Respect {
+        MANY_NAMES,
+        LONG_NAMES,
+        DEEP,
+        LONG_VALUES,
+        MANY_COMMENTS;
+
+        public Shape times(int factor) {
+            return switch (this) {
+                case MANY_NAMES -> new Shape(100 * factor, 1, 0, 1, 0);
+                case LONG_NAMES -> new Shape(100, 23 * factor, 0, 1, 0);
+                case DEEP -> new Shape(20, 1, 4 * factor, 1, 0);
+                case LONG_VALUES -> new Shape(5, 1, 0, 6_000 * factor, 0);
+                case MANY_COMMENTS -> new Shape(1, 1, 0, 1, 5_000 * factor);
+            };
+        }
+    }
+
     /** The parameter of an import. */
     public final String format;
 

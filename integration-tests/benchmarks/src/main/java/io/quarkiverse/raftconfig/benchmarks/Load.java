@@ -68,6 +68,7 @@ public final class Load {
             case "imports" ->
                 new ImportsLoad(EXECUTABLE.orElse(STORE), DIRECTORY.resolve("imports"), number(args, 200),
                         load.out).measure();
+            case "import-growth" -> load.importGrowth(number(args, 20));
             case "fleet" -> new FleetLoad(STORE, DIRECTORY.resolve("fleet"), load.out)
                     .measure(Stream.of(args).skip(1).map(Integer::valueOf).toList());
             case "member-restarts" -> new MemberRestarts(STORE, DIRECTORY.resolve("member-restarts"), load.out)
@@ -94,6 +95,7 @@ public final class Load {
                                        Load tokens [applications]      what a follower with its own token pays for so many others, and how soon it gets a change
                                        Load store <app> <app> ...      writes to builds of the ready-made store and to etcd, in turns
                                        Load imports [applications]     imports of large files, alone, beside so many applications, and into etcd
+                                       Load import-growth [rounds]     dry runs of imports, and of files that are ten times as large
                                        Load fleet <followers> ...      a change on its way to so many followers with tokens, for each of the numbers
                                        Load member-restarts <followers> ...  the same during a stop and a kill, beside etcd
                                        Load footprint [writes]         disk and memory of three replicas while so much is written
@@ -297,6 +299,12 @@ public final class Load {
 
     private static Duration cpu(Replica replica) {
         return replica.handle().info().totalCpuDuration().orElseThrow();
+    }
+
+    private void importGrowth(int rounds) {
+        try (ReadyMadeStore store = ReadyMadeStore.start(EXECUTABLE.orElse(STORE), DIRECTORY.resolve("import-growth"), 1)) {
+            new ImportGrowth(store.leader(), rounds, out).measure();
+        }
     }
 
     private void footprint(int writes) throws IOException {
