@@ -119,7 +119,7 @@ final class SimClient {
             simulation.time().schedule(timeoutMillis * 5_000, () -> {
                 if (!over) {
                     if (node.life() == life && life.loop.pauses() == pauses && !life.loop.isPaused()
-                            && !life.loop.ringsLate()) {
+                            && !life.loop.hasJustResumed() && !life.loop.ringsLate()) {
                         throw new Violation("AnsweredInTime", node + " has not answered " + name + " within " + timeoutMillis
                                 + " ms, nor in four times as much more");
                     }

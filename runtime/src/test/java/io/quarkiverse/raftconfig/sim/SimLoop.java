@@ -15,6 +15,9 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
  * that it has missed.
  */
 public final class SimLoop implements NodeEventLoop {
+    /** Longer than a timer of one millisecond takes on the slowest clock. */
+    private static final long CATCH_UP_MICROS = 5_000;
+
     private final VirtualTime time;
     private final SimClock clock;
     private final Runnable afterTask;
@@ -23,6 +26,7 @@ public final class SimLoop implements NodeEventLoop {
     private boolean paused;
     private boolean ofAnotherBuild;
     private int pauses;
+    private long caughtUpAtMicros;
     private @Nullable Lane laneAtWork;
     private final Set<SimTimer> armed = new HashSet<>();
 
@@ -82,8 +86,14 @@ public final class SimLoop implements NodeEventLoop {
         return paused;
     }
 
+    /** Whether a request that expired during a pause may still be waiting for its timer. */
+    boolean hasJustResumed() {
+        return time.nowMicros() < caughtUpAtMicros;
+    }
+
     public void resume() {
         paused = false;
+        caughtUpAtMicros = time.nowMicros() + CATCH_UP_MICROS;
         for (Runnable task = missed.poll(); task != null; task = missed.poll()) {
             Runnable next = task;
             time.schedule(0, () -> run(next));
