@@ -4,17 +4,22 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.PrimitiveIterator;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 import org.jspecify.annotations.Nullable;
 
 /** Runs one seed after another, on all processors, until one fails. */
 final class SeedSearch {
-    private final AtomicLong next;
-    private final long end;
+    private static final int LISTED_SEEDS_MAX = 5;
+
+    private final PrimitiveIterator.OfLong remaining;
     private final long startNanos = System.nanoTime();
     private final Map<Scene, Long> scenes = new EnumMap<>(Scene.class);
+    private final Map<Scene, SortedSet<Long>> firstSeeds = new EnumMap<>(Scene.class);
     private long seeds;
     private long events;
     private long virtualMicros;
@@ -22,13 +27,12 @@ final class SeedSearch {
     private long tooHard;
     private long failedSeed = Long.MAX_VALUE;
 
-    private SeedSearch(long first, long count) {
-        this.next = new AtomicLong(first);
-        this.end = first + count;
+    private SeedSearch(LongStream seeds) {
+        this.remaining = seeds.iterator();
     }
 
-    static SeedSearch run(long first, long count) {
-        SeedSearch search = new SeedSearch(first, count);
+    static SeedSearch run(LongStream seeds) {
+        SeedSearch search = new SeedSearch(seeds);
         Thread[] threads = new Thread[Runtime.getRuntime().availableProcessors()];
         for (int i = 0; i < threads.length; i++) {
             threads[i] = new Thread(search::work, "seeds " + i);
@@ -47,17 +51,17 @@ final class SeedSearch {
 
     /** Each seed that is taken is run, so that the first one that fails is the same however many threads there are. */
     private void work() {
-        while (!hasFailed()) {
-            long seed = next.getAndIncrement();
-            if (seed >= end) {
-                return;
-            }
+        for (Long seed = next(); seed != null; seed = next()) {
             try {
-                passed(SimulationRun.run(seed, fault -> true, new Trace(false)));
+                passed(seed, SimulationRun.run(seed, fault -> true, new Trace(false)));
             } catch (Violation violation) {
                 failed(seed);
             }
         }
+    }
+
+    private synchronized @Nullable Long next() {
+        return hasFailed() || !remaining.hasNext() ? null : remaining.next();
     }
 
     private synchronized boolean hasFailed() {
@@ -68,13 +72,20 @@ final class SeedSearch {
         failedSeed = Math.min(failedSeed, seed);
     }
 
-    private synchronized void passed(Simulation.Result result) {
+    private synchronized void passed(long seed, Simulation.Result result) {
         seeds++;
         events += result.events();
         virtualMicros += result.virtualMicros();
         operations += result.operations();
         tooHard += result.checked() ? 0 : 1;
         result.scenes().forEach((scene, count) -> scenes.merge(scene, (long) count, Long::sum));
+        for (Scene scene : result.scenes().keySet()) {
+            SortedSet<Long> first = firstSeeds.computeIfAbsent(scene, unused -> new TreeSet<>());
+            first.add(seed);
+            if (first.size() > LISTED_SEEDS_MAX) {
+                first.remove(first.last());
+            }
+        }
     }
 
     synchronized long seeds() {
@@ -103,7 +114,8 @@ final class SeedSearch {
                 "simulation: %,d seeds, %,d events, %,.0f events/s, %,.0f times as fast as time, %,d operations of clients, "
                         + "%d histories too hard to judge%n",
                 seeds, events, events / seconds, virtualMicros / 1e6 / seconds, operations, tooHard));
-        scenes.forEach((scene, count) -> text.append(String.format(Locale.ROOT, "  %,12d %s%n", count, scene)));
+        scenes.forEach((scene, count) -> text.append(
+                String.format(Locale.ROOT, "  %,12d %-30s first seeds: %s%n", count, scene, firstSeeds.get(scene))));
         return text.toString();
     }
 }

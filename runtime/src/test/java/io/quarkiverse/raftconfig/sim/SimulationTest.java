@@ -24,37 +24,62 @@ import io.quarkiverse.raftconfig.OtherJvm;
  */
 class SimulationTest {
     private static final int SEEDS = 40;
-    /** What the stage {@code core} adds. */
-    private static final int MORE_SEEDS = 120;
+    /** These reach the scenes that the first {@link #SEEDS} seeds miss. */
+    private static final List<Long> SEEDS_OF_RARE_SCENES = List.of(49L, 350L, 970L);
     /** So many, from the first one on, come to every scene. */
     private static final int SEEDS_FOR_ALL_SCENES = 1_000;
+    private static final int NEW_SEEDS = 500;
     private static final int SEEDS_IN_ANOTHER_JVM = 5;
+    private static final List<String> OPTIONS_OF_OTHER_RUNS = List.of("sim.first", "sim.seeds", "sim.versions");
     private static final String CORPUS = "/simulation/corpus.txt";
 
     /** {@code -Dsim.first} and {@code -Dsim.seeds}: other seeds, and how many. Without them, each machine runs the same. */
     @Test
     void nothingHappensThatMustNotAndMajoritiesGoOn() {
-        runsWell(Long.getLong("sim.first", 1), Long.getLong("sim.seeds", SEEDS));
+        if (OPTIONS_OF_OTHER_RUNS.stream().anyMatch(System.getProperties()::containsKey)) {
+            runsWell(Long.getLong("sim.first", 1), Long.getLong("sim.seeds", SEEDS));
+            return;
+        }
+        SeedSearch search = runsWell(
+                LongStream.concat(LongStream.rangeClosed(1, SEEDS), SEEDS_OF_RARE_SCENES.stream().mapToLong(Long::longValue)));
+
+        assertThat(search.unseen()).withFailMessage("""
+                No seed reaches %s. A change of the code can change what a seed does.
+                This command lists the first seeds that reach each scene. Put one for each rare scene into SEEDS_OF_RARE_SCENES:
+                ./mvnw -pl runtime test -DskipExtensionValidation -Dtest=SimulationTest -Dsim.seeds=%s""",
+                search.unseen(), SEEDS_FOR_ALL_SCENES).isEmpty();
     }
 
     @Test
     @Tag("core")
     @DisabledIfSystemProperty(named = "sim.seeds", matches = ".+", disabledReason = "runs by hand with other seeds")
     void norWithMoreSeeds() {
-        runsWell(SEEDS + 1, MORE_SEEDS);
+        runsWell(1, SEEDS_FOR_ALL_SCENES);
+    }
+
+    @Test
+    @Tag("core")
+    @DisabledIfSystemProperty(named = "sim.seeds", matches = ".+", disabledReason = "runs by hand with other seeds")
+    void norWithNewSeeds(@NewSeed int first) {
+        runsWell(first, NEW_SEEDS);
     }
 
     private static void runsWell(long first, long count) {
-        // when each of these seeds is run, in order
-        SeedSearch search = SeedSearch.run(first, count);
-
-        // then none has violated anything, and together they have seen everything
-        System.out.println(search.report());
-        assertThat(search.failure()).as("a seed that fails").isNull();
-        assertThat(search.tooHard()).as("histories that could not be judged").isLessThanOrEqualTo(search.seeds() / 100);
+        SeedSearch search = runsWell(LongStream.range(first, first + count));
         if (count >= SEEDS_FOR_ALL_SCENES) {
             assertThat(search.unseen()).as("scenes that no seed has come to").isEmpty();
         }
+    }
+
+    private static SeedSearch runsWell(LongStream seeds) {
+        // when each of these seeds is run, in order
+        SeedSearch search = SeedSearch.run(seeds);
+
+        // then none has violated anything
+        System.out.println(search.report());
+        assertThat(search.failure()).as("a seed that fails").isNull();
+        assertThat(search.tooHard()).as("histories that could not be judged").isLessThanOrEqualTo(search.seeds() / 100);
+        return search;
     }
 
     /** {@code -Dsim.seed}: one seed, reduced if it fails, and described in words. */
