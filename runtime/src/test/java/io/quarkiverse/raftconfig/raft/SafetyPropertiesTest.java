@@ -12,6 +12,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.sim.NewSeed;
+
 /** Figure 3: five properties hold at all times, whatever the network, the disks and the nodes do. */
 @Tag("slow")
 class SafetyPropertiesTest {
@@ -23,14 +25,7 @@ class SafetyPropertiesTest {
 
     @Test
     void holdUnderAnyMixOfFaultsAndTheClusterGoesOnAfterwards() {
-        SortedMap<String, Integer> counters = new TreeMap<>();
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            try {
-                run(seed).counters.forEach((what, count) -> counters.merge(what, count, Integer::sum));
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
-            }
-        }
+        SortedMap<String, Integer> counters = runFrom(FIRST_SEED);
         System.out.println(counters);
         if (SEEDS >= SEEDS_ENOUGH) {
             assertThat(counters).containsKeys("compaction", "conflict truncated", "crash", "election won", "partition",
@@ -38,6 +33,24 @@ class SafetyPropertiesTest {
                     "membership unknown", "membership rolled back", "election won while joint", "snapshot sent",
                     "snapshot installed");
         }
+    }
+
+    @Test
+    @Tag("core")
+    void holdWithNewSeeds(@NewSeed int first) {
+        runFrom(first);
+    }
+
+    private static SortedMap<String, Integer> runFrom(long first) {
+        SortedMap<String, Integer> counters = new TreeMap<>();
+        for (long seed = first; seed < first + SEEDS; seed++) {
+            try {
+                run(seed).counters.forEach((what, count) -> counters.merge(what, count, Integer::sum));
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
+        }
+        return counters;
     }
 
     private static TestCluster run(long seed) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.cluster.disk.FaultyDisk.PowerCut;
 import io.quarkiverse.raftconfig.cluster.disk.Workload.Found;
 import io.quarkiverse.raftconfig.raft.StorageId;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 
 /**
  * Tries a crash at every possible point: in the middle of each operation of the disk, by a kill and by power cuts of every
@@ -115,6 +116,17 @@ class CrashPointsTest {
             assertThat(fold.commits).isGreaterThan(18);
         }
         assertThat(points).isGreaterThan(WORKLOADS * 50);
+    }
+
+    @Test
+    void norWithNewSeeds(@NewSeed int first) throws IOException {
+        // given the journals of the tests above: with room for some commits, for one, and with late folds
+        journalSectors = 48;
+        crashEverywhere(first, 50, Runnable::run);
+        journalSectors = 3;
+        crashEverywhere(first + 1L, 30, Runnable::run);
+        journalSectors = 16;
+        crashEverywhere(first + 2L, 16, new LateBy(1 + first % 4));
     }
 
     /** Runs a workload, and crashes a copy of it at each operation of the disk. Returns the disk at the end. */

@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.disk.Workload.Found;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.raft.StorageId;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 
 /**
  * The disk is full, again and again: no acknowledged write is lost, nothing is damaged, and once there is space the store
@@ -25,8 +27,8 @@ class FullDiskTest {
     private static final int JOURNAL_SECTORS = 48;
     private static final String FULL = "No space left on device";
 
-    private final SplittableRandom random = new SplittableRandom(5);
-    private final Workload workload = new Workload(random.split());
+    private SplittableRandom random = new SplittableRandom(5);
+    private Workload workload = new Workload(random.split());
     private FaultyDisk disk = new FaultyDisk(random.split());
     private int fills;
     private int startsRefused;
@@ -34,6 +36,22 @@ class FullDiskTest {
 
     @Test
     void fillsLoseNothingAndTheStoreStartsAgainOnceThereIsRoom() throws IOException {
+        fillRepeatedly();
+        System.out.printf("fills %d; starts on a full disk %d, of them refused %d%n", fills, startsOnAFullDisk, startsRefused);
+        assertThat(startsRefused).isPositive();
+        assertThat(startsOnAFullDisk).isGreaterThan(startsRefused);
+    }
+
+    @Test
+    @Tag("core")
+    void theSameHoldsWithANewSeed(@NewSeed int seed) throws IOException {
+        random = new SplittableRandom(seed);
+        workload = new Workload(random.split());
+        disk = new FaultyDisk(random.split());
+        fillRepeatedly();
+    }
+
+    private void fillRepeatedly() throws IOException {
         while (fills < FILLS) {
             // given a disk that will be full soon, at once, or while the store is being made
             disk.limit(disk.used() + (random.nextInt(4) == 0 ? 0 : random.nextInt(80_000)));
@@ -54,9 +72,6 @@ class FullDiskTest {
                 workload.step(store);
             }
         }
-        System.out.printf("fills %d; starts on a full disk %d, of them refused %d%n", fills, startsOnAFullDisk, startsRefused);
-        assertThat(startsRefused).isPositive();
-        assertThat(startsOnAFullDisk).isGreaterThan(startsRefused);
     }
 
     /** A start may have to fold a journal, and that needs room. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.cluster.disk.FaultyDisk.PowerCut;
 import io.quarkiverse.raftconfig.cluster.disk.Workload.Found;
 import io.quarkiverse.raftconfig.raft.StorageId;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 
 /**
  * The power goes off at any operation of the disk, and of what was not forced any part is lost: what was acknowledged is
@@ -30,9 +31,19 @@ class PowerCutTest {
 
     @Test
     void noAcknowledgedWriteIsLostAndEveryStartSucceeds() throws IOException {
+        cutPower(1);
+    }
+
+    @Test
+    void theSameHoldsWithNewSeeds(@NewSeed int first) throws IOException, InterruptedException {
+        cutPower(first);
+        cutPowerBesideFileThread(first);
+    }
+
+    private static void cutPower(int first) throws IOException {
         int cuts = 0;
         int kills = 0;
-        for (int seed = 1; seed <= TRIALS; seed++) {
+        for (int seed = first; seed < first + TRIALS; seed++) {
             // given a node with a disk, and a power supply that fails three times, or a process that is killed
             var random = new SplittableRandom(seed);
             var disk = new FaultyDisk(random);
@@ -71,7 +82,11 @@ class PowerCutTest {
 
     @Test
     void theSameHoldsWhenTheFileThreadIsReallyAnother() throws IOException, InterruptedException {
-        for (int seed = 1; seed <= TRIALS / 5; seed++) {
+        cutPowerBesideFileThread(1);
+    }
+
+    private static void cutPowerBesideFileThread(int first) throws IOException, InterruptedException {
+        for (int seed = first; seed < first + TRIALS / 5; seed++) {
             // given a node whose file thread writes an image while commits continue
             var random = new SplittableRandom(seed);
             var disk = new FaultyDisk(random.split());

@@ -24,6 +24,7 @@ import io.quarkiverse.raftconfig.raft.Position;
 import io.quarkiverse.raftconfig.raft.Recovered;
 import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 import io.quarkiverse.raftconfig.raft.StorageId;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 
 /**
  * Whatever relevant bit flips, and wherever a file ends early: the node does not start, and reports why. The damage that
@@ -34,7 +35,7 @@ class StoreDamageErrorsTest {
     private static final int FLIPS_OF_A_KIND = Integer.getInteger("raft.store.flips", 520) / Structure.values().length;
     private static final int JOURNAL_SECTORS = 64;
 
-    private final SplittableRandom random = new SplittableRandom(7);
+    private SplittableRandom random = new SplittableRandom(7);
     private final FaultyDisk disk = new FaultyDisk(random.split());
     private Found sound = new Found(Recovered.BLANK, Optional.empty(), Optional.empty());
 
@@ -68,6 +69,12 @@ class StoreDamageErrorsTest {
         }
         System.out.println("flipped bits, all found: " + found);
         assertThat(found).hasSize(Structure.values().length);
+    }
+
+    @Test
+    void theSameHoldsWithANewSeed(@NewSeed int seed) throws IOException {
+        random = new SplittableRandom(seed);
+        everyFlippedBitThatMattersIsFound();
     }
 
     /** A node whose term or vote has rotted must not vote: it does not even start, whichever byte it was. */

@@ -9,11 +9,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.sim.NewSeed;
+
 /**
  * Runs followers with their sources in one thread and virtual time. {@link Checks} checks every state that a follower shows.
  * <p>
  * {@code -Dfollow.first} chooses other seeds, {@code -Dfollow.seeds} how many, and {@code -Dfollow.changes} the number of
- * changes for ten thousand followers. Without them, each machine runs the same.
+ * changes for ten thousand followers.
  */
 @Tag("core")
 class FollowersTest {
@@ -58,6 +60,15 @@ class FollowersTest {
         System.out.println(count + " seeds with holders: " + counts);
         assertThat(counts).containsKeys("steps of holders", "empty steps", "trials of holders", "rollbacks", "keys changed",
                 "clusters changed", "merged steps", "resumes", "REJECTED").doesNotContainKeys("MALFORMED", "DIFFERENT");
+    }
+
+    @Test
+    void theSameHoldsWithNewSeeds(@NewSeed int first) {
+        for (long seed = first; seed < first + SEEDS; seed++) {
+            assertThat(run(new Tree(seed, FEW))).as("seed %d", seed).doesNotContainKeys("MALFORMED", "DIFFERENT");
+            assertThat(run(new Tree(seed, FEW, Company::new))).as("seed %d with holders", seed)
+                    .doesNotContainKeys("MALFORMED", "DIFFERENT");
+        }
     }
 
     private static SortedMap<String, Long> run(Tree tree) {

@@ -8,6 +8,8 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.sim.NewSeed;
+
 /**
  * What followers notice when their sources stop, are killed and come back. Each source has one core, and a handshake takes 8 ms
  * of it. {@code -Dfollow.first} and {@code -Dfollow.seeds} choose other seeds for the rolling restarts.
@@ -22,8 +24,17 @@ class RestartsTest {
 
     @Test
     void noFollowerIsEverWithoutASourceUnderRollingRestarts() {
-        long first = Long.getLong("follow.first", 1);
-        for (long seed = first; seed < first + Long.getLong("follow.seeds", 2); seed++) {
+        restartMembers(Long.getLong("follow.first", 1), Long.getLong("follow.seeds", 2));
+    }
+
+    @Test
+    @Tag("core")
+    void norWithNewSeeds(@NewSeed int first) {
+        restartMembers(first, 4);
+    }
+
+    private static void restartMembers(long first, long count) {
+        for (long seed = first; seed < first + count; seed++) {
             // given followers, a third of them without a standby link, and a change each second
             Tree tree = new Tree(seed, new Tree.Options(330, 0, 0, SERVED_MAX, NEVER_MILLIS));
             tree.areMembersPods = seed % 2 == 0;

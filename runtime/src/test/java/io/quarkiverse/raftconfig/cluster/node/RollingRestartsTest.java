@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
@@ -19,6 +20,7 @@ import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
 import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
 import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 
 /**
  * An orderly restart of a member changes the result of no check and no trial.
@@ -28,6 +30,8 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 class RollingRestartsTest {
     private static final List<String> NAMES = List.of(DISCOUNT, "%orders." + DISCOUNT);
     private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(null);
+
+    private long firstSeed = Long.getLong("restarts.first", 1);
 
     @Test
     void noWriteIsUnchecked() {
@@ -113,6 +117,16 @@ class RollingRestartsTest {
     }
 
     @Test
+    @Tag("core")
+    void theSameHoldsWithNewSeeds(@NewSeed int first) {
+        firstSeed = first;
+        noWriteIsUnchecked();
+        noTrialEnds();
+        anInstanceThatTheValuesEndIsNotReplacedByOneThatMoves();
+        anInstanceThatEndsInTheLastStepIsNotHiddenByThoseThatMove();
+    }
+
+    @Test
     void aMemberWithALostVolumeIsNotWaitedFor() {
         // given a member whose application can't start, because it has no values
         StoreWithServices store = new StoreWithServices(1, 2, 1);
@@ -162,8 +176,7 @@ class RollingRestartsTest {
         });
     }
 
-    private static LongStream seeds(int count) {
-        long first = Long.getLong("restarts.first", 1);
-        return LongStream.range(first, first + Long.getLong("restarts.seeds", count));
+    private LongStream seeds(int count) {
+        return LongStream.range(firstSeed, firstSeed + Long.getLong("restarts.seeds", count));
     }
 }

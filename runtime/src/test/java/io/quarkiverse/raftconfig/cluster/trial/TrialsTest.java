@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import io.quarkiverse.raftconfig.sim.NewSeed;
 
 /**
  * Runs trials among members and followers that fail, in one thread and virtual time. {@link Instance} and {@link Experiment}
@@ -28,6 +31,14 @@ class TrialsTest {
         assertThat(counts).containsKeys("written", "OBJECTED", "LOST", "BUSY", "UNJUDGED", "NOBODY", "overtaken",
                 "overtaken at the end",
                 "taken back", "no leader", "coordinators lost", "crashes", "pauses", "new leaders");
+    }
+
+    @Test
+    @Tag("core")
+    void theSameHoldsWithNewSeeds(@NewSeed int first) {
+        for (long seed = first; seed < first + SEEDS; seed++) {
+            run(seed);
+        }
     }
 
     /** Each seed has a calm or a rough world, small or with many followers. */

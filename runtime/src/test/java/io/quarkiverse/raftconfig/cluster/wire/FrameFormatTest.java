@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
@@ -35,6 +36,7 @@ import io.quarkiverse.raftconfig.raft.StorageId;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 
 /** How messages lie on a stream, and what the handshake and the requests look like there. */
 class FrameFormatTest {
@@ -153,7 +155,17 @@ class FrameFormatTest {
 
     @Test
     void surviveHostileBytes() {
-        Random random = new Random(Long.getLong("fuzz.seed", 42));
+        readHostileBytes(Long.getLong("fuzz.seed", 42));
+    }
+
+    @Test
+    @Tag("core")
+    void surviveNewHostileBytes(@NewSeed int seed) {
+        readHostileBytes(seed);
+    }
+
+    private static void readHostileBytes(long seed) {
+        Random random = new Random(seed);
         byte[] sample = concat(List.of(FrameFormat.whole(FrameKind.HELLO, hello().encode()),
                 FrameFormat.whole(FrameKind.RAFT, new byte[20]), FrameFormat.whole(FrameKind.REQUEST, new byte[20])));
         for (int i = 0; i < Integer.getInteger("fuzz.inputs", 50_000); i++) {

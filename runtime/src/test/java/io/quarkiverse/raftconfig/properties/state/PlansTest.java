@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Stamp;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 
 /** Changes that begin later or end by themselves are made once, in time, and never after a later change of their property. */
 class PlansTest {
@@ -323,6 +325,15 @@ class PlansTest {
     @Test
     void norAreThoseOfLowerFeatureLevels() {
         for (int seed = 0; seed < 200; seed++) {
+            new Simulation(seed, new EnumMap<>(Happened.class), true).run();
+        }
+    }
+
+    @Test
+    @Tag("core")
+    void theSameHoldsWithNewSeeds(@NewSeed int first) {
+        for (int seed = first; seed < first + 200; seed++) {
+            new Simulation(seed, new EnumMap<>(Happened.class), false).run();
             new Simulation(seed, new EnumMap<>(Happened.class), true).run();
         }
     }

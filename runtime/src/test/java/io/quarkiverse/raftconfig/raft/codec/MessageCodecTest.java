@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -26,6 +27,7 @@ import io.quarkiverse.raftconfig.raft.Payload;
 import io.quarkiverse.raftconfig.raft.Position;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.raft.StorageId;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 
 /** The bytes that replicas exchange. What these tests pin down is read by other versions: add, don't change. */
 class MessageCodecTest {
@@ -160,8 +162,17 @@ class MessageCodecTest {
      */
     @Test
     void survivesHostileBytes() {
+        readHostileBytes(Long.getLong("fuzz.seed", 42));
+    }
+
+    @Test
+    @Tag("core")
+    void survivesNewHostileBytes(@NewSeed int seed) {
+        readHostileBytes(seed);
+    }
+
+    private static void readHostileBytes(long seed) {
         int inputs = Integer.getInteger("fuzz.inputs", 300_000);
-        long seed = Long.getLong("fuzz.seed", 42);
         Random random = new Random(seed);
         List<byte[]> samples = new ArrayList<>();
         Stream.concat(golden().values().stream(), goldenFounding().values().stream()).forEach(hex -> samples.add(bytes(hex)));

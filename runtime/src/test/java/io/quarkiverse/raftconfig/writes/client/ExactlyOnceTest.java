@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Changes;
@@ -29,6 +30,7 @@ import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.smallrye.mutiny.Uni;
@@ -134,6 +136,14 @@ class ExactlyOnceTest {
             lost += writeWhileOthersDie(seed);
         }
         assertThat(lost).as("answers that were lost").isGreaterThan(10);
+    }
+
+    @Test
+    @Tag("core")
+    void theSameHoldsWithNewSeeds(@NewSeed int first) {
+        for (int seed = first; seed < first + 10; seed++) {
+            writeWhileOthersDie(seed);
+        }
     }
 
     /** @return how many answers were lost, of writes that were made */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 import io.quarkiverse.raftconfig.writes.Write;
 import io.quarkiverse.raftconfig.writes.WriteSchedule;
 
@@ -26,6 +27,8 @@ import io.quarkiverse.raftconfig.writes.WriteSchedule;
 @Tag("slow")
 class NoisyNeighbourTest {
     private static final int OPERATIONS = 30;
+    private static final List<String> LIMITS_OF_ONE_APPLICATION = List.of("another trial", "idempotency.keys",
+            "limits.application-size", "limits.watches");
 
     @Test
     void eachOperationHasTheResultThatItHasWithoutTheNeighbour() {
@@ -36,18 +39,36 @@ class NoisyNeighbourTest {
             TeamStore store = new TeamStore(seed);
             NoisyNeighbour neighbour = new NoisyNeighbour(store, seed);
 
-            List<String> results = resultsOfBilling(store, seed);
+            List<String> results = sameResultsAsAlone(store, seed);
 
-            assertThat(results).as("A neighbour changes no result, seed %d", seed)
-                    .isEqualTo(resultsOfBilling(new TeamStore(seed), seed));
             assertThat(store.client().state().narrowedTo("%orders.").oldestRevision()).isGreaterThan(1);
             limitsReached.addAll(neighbour.limitsReached);
             all.addAll(results);
         }
-        assertThat(limitsReached).containsExactly("another trial", "idempotency.keys", "limits.application-size",
-                "limits.watches");
+        assertThat(limitsReached).containsExactlyElementsOf(LIMITS_OF_ONE_APPLICATION);
         assertThat(String.join("\n", all)).contains("write: [", "import: [", "rollback: [", "trial: [", "export: [",
                 "watch: [[", "ends in time", "RevisionMismatch");
+    }
+
+    @Test
+    @Tag("core")
+    void theSameHoldsWithNewSeeds(@NewSeed int first) {
+        for (long seed = first; seed < first + 2; seed++) {
+            TeamStore store = new TeamStore(seed);
+            NoisyNeighbour neighbour = new NoisyNeighbour(store, seed);
+
+            sameResultsAsAlone(store, seed);
+
+            assertThat(neighbour.limitsReached).as("seed %d", seed)
+                    .isSubsetOf(LIMITS_OF_ONE_APPLICATION);
+        }
+    }
+
+    private static List<String> sameResultsAsAlone(TeamStore store, long seed) {
+        List<String> results = resultsOfBilling(store, seed);
+        assertThat(results).as("A neighbour changes no result, seed %d", seed)
+                .isEqualTo(resultsOfBilling(new TeamStore(seed), seed));
+        return results;
     }
 
     private static List<String> resultsOfBilling(TeamStore store, long seed) {

@@ -35,6 +35,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.writes.DuePlans;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
@@ -77,6 +78,14 @@ class PlansSimulationTest {
             new Run(seed, seen).run();
         }
         assertThat(seen).containsOnlyKeys(Happened.values());
+    }
+
+    @Test
+    @Tag("core")
+    void theSameHoldsWithNewSeeds(@NewSeed int first) {
+        for (long seed = first; seed < first + SEEDS; seed++) {
+            new Run(seed, new EnumMap<>(Happened.class)).run();
+        }
     }
 
     /**

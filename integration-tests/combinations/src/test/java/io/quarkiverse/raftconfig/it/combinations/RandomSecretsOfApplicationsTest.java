@@ -15,6 +15,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -23,6 +26,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.runtime.WiredNode;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 
 /**
  * As {@link RandomSecretsTest}, for applications that share a store. They start with and without tokens, mount files, stop and
@@ -86,6 +90,18 @@ class RandomSecretsOfApplicationsTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void nothingHiddenIsShownAndNoApplicationDependsOnTheSecretsOfAnother(int seed) {
+        Run withSecrets = checkSequence(seed);
+
+        assertThat(withSecrets.hidden).isNotEmpty();
+    }
+
+    @RepeatedTest(SEEDS)
+    @Tag("combinations")
+    void theSameHoldsWithNewSeeds(@NewSeed int first, RepetitionInfo repetition) {
+        checkSequence(first + repetition.getCurrentRepetition() - 1);
+    }
+
+    private Run checkSequence(int seed) {
         // given
         List<Step> steps = steps(new SplittableRandom(seed));
         Run withSecrets = new Run();
@@ -102,7 +118,7 @@ class RandomSecretsOfApplicationsTest {
             assertThat(seen).as("after %s", withSecrets.requests).isEqualTo(seenWithout);
         }
         withSecrets.readEverything();
-        assertThat(withSecrets.hidden).isNotEmpty();
+        return withSecrets;
     }
 
     /** The steps don't depend on any response, so that both runs get the same ones. */

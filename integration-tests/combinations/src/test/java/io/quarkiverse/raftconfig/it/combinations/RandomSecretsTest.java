@@ -21,6 +21,9 @@ import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,6 +31,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
+import io.quarkiverse.raftconfig.sim.NewSeed;
 
 /**
  * Random sequences of operations on a few names. Once a name was secret, no later value of it is in a response, an export, the
@@ -102,6 +106,19 @@ class RandomSecretsTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void noLaterValueOfASecretIsShown(int seed) {
+        checkSequence(seed);
+
+        assertThat(hidden).as("the secrets of %s", steps).isNotEmpty();
+        assertThat(log).contains("put ");
+    }
+
+    @RepeatedTest(SEEDS)
+    @Tag("combinations")
+    void theSameHoldsWithNewSeeds(@NewSeed int first, RepetitionInfo repetition) {
+        checkSequence(first + repetition.getCurrentRepetition() - 1);
+    }
+
+    private void checkSequence(int seed) {
         // given
         random = new SplittableRandom(seed);
         installation.startOrdersWithItsToken(bytes -> {
@@ -121,8 +138,6 @@ class RandomSecretsTest {
 
         // then
         assertNothingIsShown();
-        assertThat(hidden).as("the secrets of %s", steps).isNotEmpty();
-        assertThat(log).contains("put ");
     }
 
     private Name anyName() {
