@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,7 +32,7 @@ public final class Fuzzer {
             if (arguments.length > 0) {
                 target.check(Files.readAllBytes(Path.of(arguments[0])));
             } else {
-                run(target);
+                run(target, Integer.getInteger("seeds.new", ThreadLocalRandom.current().nextInt(1, 1 << 30)));
             }
         }
     }
@@ -41,14 +42,14 @@ public final class Fuzzer {
     }
 
     /** Each of the chosen targets gets an equal part of the time. */
-    static void run(Target target) throws IOException, InterruptedException {
+    static void run(Target target, int seed) throws IOException, InterruptedException {
         long seconds = Math.max(4, Long.getLong("fuzz.seconds", 600) / chosen().size());
         Path corpus = Files.createDirectories(DIRECTORY.resolve(target.id()).resolve("corpus"));
         List<byte[]> seeds = target.seeds();
         for (int i = 0; i < seeds.size(); i++) {
             Files.write(corpus.resolve("seed-" + i), seeds.get(i));
         }
-        String runs = runJazzer(target, corpus, seconds - seconds / 4);
+        String runs = runJazzer(target, corpus, seconds - seconds / 4, seed);
 
         List<byte[]> samples = new ArrayList<>();
         try (Stream<Path> files = Files.list(corpus)) {
@@ -56,7 +57,6 @@ public final class Fuzzer {
                 samples.add(Files.readAllBytes(file));
             }
         }
-        long seed = System.nanoTime();
         List<InputGenerator> generators = List.of(new InputGenerator(target, seeds, seed),
                 new InputGenerator(target, samples, seed));
         long end = System.nanoTime() + Duration.ofSeconds(seconds / 4).toNanos();
@@ -79,7 +79,8 @@ public final class Fuzzer {
     }
 
     /** Returns how many inputs it has tried. */
-    private static String runJazzer(Target target, Path corpus, long seconds) throws IOException, InterruptedException {
+    private static String runJazzer(Target target, Path corpus, long seconds, int seed)
+            throws IOException, InterruptedException {
         Path directory = corpus.resolveSibling("");
         Path log = directory.resolve("jazzer.log");
         Process jazzer = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx512m",
@@ -89,7 +90,8 @@ public final class Fuzzer {
                 "--instrumentation_includes=io.quarkiverse.raftconfig.**:org.yaml.**",
                 "--custom_hook_includes=io.quarkiverse.raftconfig.**", "--reproducer_path=" + directory,
                 "-artifact_prefix=" + directory + "/", "-max_total_time=" + seconds, "-max_len=4096", "-timeout=120",
-                "-print_final_stats=1", corpus.toString()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+                "-seed=" + seed, "-print_final_stats=1", corpus.toString())
+                .redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
             int exitCode = jazzer.waitFor();
             List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);

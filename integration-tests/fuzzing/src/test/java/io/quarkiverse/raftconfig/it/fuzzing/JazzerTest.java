@@ -6,13 +6,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import io.quarkiverse.raftconfig.sim.NewSeed;
+
 /** The long run, as a stage. */
 @Tag("fuzz")
 class JazzerTest {
 
     @ParameterizedTest
     @MethodSource("io.quarkiverse.raftconfig.it.fuzzing.Fuzzer#chosen")
-    void noInputIsFoundThatFails(Target target) throws IOException, InterruptedException {
-        Fuzzer.run(target);
+    void noInputIsFoundThatFails(Target target, @NewSeed int seed) throws IOException, InterruptedException {
+        Fuzzer.run(target, seed);
     }
 }

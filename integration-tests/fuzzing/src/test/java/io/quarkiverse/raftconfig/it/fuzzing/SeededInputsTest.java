@@ -3,18 +3,32 @@ package io.quarkiverse.raftconfig.it.fuzzing;
 import java.io.IOException;
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The short run: the same inputs in each build. */
+import io.quarkiverse.raftconfig.sim.NewSeed;
+
+/** The short run: the same inputs in each build, and new ones each night. */
 class SeededInputsTest {
 
     @ParameterizedTest
     @EnumSource
     void anInputGivesAResultOrARejectionAtACostInProportionToItsSize(Target target) throws IOException {
+        checkInputs(target, Long.getLong("fuzz.seed", 1));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("fuzz")
+    void theSameHoldsWithANewSeed(Target target, @NewSeed int seed) throws IOException {
+        checkInputs(target, seed);
+    }
+
+    private static void checkInputs(Target target, long randomSeed) throws IOException {
         List<byte[]> seeds = target.seeds();
-        InputGenerator inputs = new InputGenerator(target, seeds, Long.getLong("fuzz.seed", 1));
+        InputGenerator inputs = new InputGenerator(target, seeds, randomSeed);
 
         for (byte[] seed : seeds) {
             Fuzzer.check(target, seed);
