@@ -6,6 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,12 +63,14 @@ class ImportGrowthTest {
                 .query("application", "orders").query("profile", "p0").query("skip", "refused"));
     }
 
+    /** Collisions cost comparisons, and no memory. A quadratic search would take a hundred times as long. */
     @Tag("combinations")
     @Test
-    void namesWithTheSameHashCodeTakeNoMoreMemory() {
-        assertGrowth("rejected names", factor -> dryRun("properties", CollidingNames.rejectedProperties(800 * factor))
-                .query("skip", "refused"));
-        assertGrowth("variables", factor -> dryRun("env", CollidingNames.variables(800 * factor)));
+    void namesWithTheSameHashCodeCauseNoQuadraticSearch() {
+        assertGrowth("rejected names, nanoseconds", THREADS::getCurrentThreadCpuTime, 30,
+                factor -> dryRun("properties", CollidingNames.rejectedProperties(800 * factor)).query("skip", "refused"));
+        assertGrowth("variables, nanoseconds", THREADS::getCurrentThreadCpuTime, 30,
+                factor -> dryRun("env", CollidingNames.variables(800 * factor)));
     }
 
     private static String lines(int count, IntFunction<String> line) {
@@ -79,26 +82,30 @@ class ImportGrowthTest {
                 .header("If-Match", "*").body("text/plain", file);
     }
 
-    /** Code allocates more until it is compiled, so the least of several rounds counts. */
     private void assertGrowth(String what, IntFunction<Exchange> ofFactor) {
+        assertGrowth(what + ", bytes", THREADS::getCurrentThreadAllocatedBytes, GROWTH_MAX, ofFactor);
+    }
+
+    /** The JIT compiler and other processes only add to a figure, so the least of several rounds counts. */
+    private void assertGrowth(String what, LongSupplier counter, double growthMax, IntFunction<Exchange> ofFactor) {
         Exchange small = ofFactor.apply(1);
         Exchange large = ofFactor.apply(10);
         long ofSmall = Long.MAX_VALUE;
         long ofLarge = Long.MAX_VALUE;
-        for (int round = 0; round < 2 || (round < ROUNDS_MAX && ofLarge > GROWTH_MAX * ofSmall); round++) {
-            ofLarge = Math.min(ofLarge, allocatedBytes(large));
-            ofSmall = Math.min(ofSmall, allocatedBytes(small));
+        for (int round = 0; round < 2 || (round < ROUNDS_MAX && ofLarge > growthMax * ofSmall); round++) {
+            ofLarge = Math.min(ofLarge, cost(counter, large));
+            ofSmall = Math.min(ofSmall, cost(counter, small));
         }
         double growth = (double) ofLarge / ofSmall;
-        System.out.printf(Locale.ROOT, "%s: %d and %d bytes, %.1f times%n", what, ofSmall, ofLarge, growth);
-        assertThat(growth).as(what).isLessThanOrEqualTo(GROWTH_MAX);
+        System.out.printf(Locale.ROOT, "%s: %d and %d, %.1f times%n", what, ofSmall, ofLarge, growth);
+        assertThat(growth).as(what).isLessThanOrEqualTo(growthMax);
     }
 
-    private long allocatedBytes(Exchange request) {
-        long before = THREADS.getCurrentThreadAllocatedBytes();
+    private long cost(LongSupplier counter, Exchange request) {
+        long before = counter.getAsLong();
         Answer answer = installation.send(installation.leader(), request);
-        long bytes = THREADS.getCurrentThreadAllocatedBytes() - before;
+        long cost = counter.getAsLong() - before;
         assertThat(answer.status()).as(answer::toString).isEqualTo(200);
-        return bytes;
+        return cost;
     }
 }
