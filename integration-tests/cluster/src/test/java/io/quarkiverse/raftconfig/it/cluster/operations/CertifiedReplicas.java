@@ -32,6 +32,8 @@ final class CertifiedReplicas extends ThreeReplicas {
         replica.set("quarkus.raft-config.peer.tls-configuration-name", "peers");
         replica.set(TLS + "trust-store.pem.certs", certificates.file("authority.crt").toString());
         replica.set(TLS + "reload-period", "1s");
+        // Each reload encrypts the key for a key store in memory. With the default of 10,000 rounds, that takes half of a core.
+        replica.set("keystore.pkcs12.keyPbeIterationCount", "1");
         show(replica, certificates, replica.id());
     }
 
