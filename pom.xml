@@ -54,8 +54,6 @@
         <quarkus.version>3.33.2</quarkus.version>
         <!-- For the descriptors of the extension: Quarkus 4 reads the range. RaftConfigEnabled checks its lower end. -->
         <requiresQuarkusCore>[3.33,5)</requiresQuarkusCore>
-        <!-- Not published for each release. -->
-        <config-doc-plugin.version>3.33.1</config-doc-plugin.version>
 
         <!-- The same jar also runs on Quarkus 4. These are the libraries of that version. -->
         <quarkus-4.version>4.0.2</quarkus-4.version>
@@ -83,33 +81,15 @@
         <nullaway.version>0.12.10</nullaway.version>
         <jboss-logging-processor.version>3.0.4.Final</jboss-logging-processor.version>
         <quarkus-ide-config.version>3.27.0</quarkus-ide-config.version>
-        <clean-plugin.version>3.5.0</clean-plugin.version>
-        <resources-plugin.version>3.3.1</resources-plugin.version>
-        <compiler-plugin.version>3.14.0</compiler-plugin.version>
-        <jar-plugin.version>3.4.2</jar-plugin.version>
         <surefire-plugin.version>3.5.3</surefire-plugin.version>
-        <install-plugin.version>3.1.4</install-plugin.version>
-        <deploy-plugin.version>3.1.4</deploy-plugin.version>
-        <release-plugin.version>3.1.1</release-plugin.version>
-        <site-plugin.version>3.21.0</site-plugin.version>
-        <enforcer-plugin.version>3.6.1</enforcer-plugin.version>
-        <dependency-plugin.version>3.8.1</dependency-plugin.version>
         <shade-plugin.version>3.6.2</shade-plugin.version>
         <exec-plugin.version>3.6.2</exec-plugin.version>
-        <toolchains-plugin.version>3.2.0</toolchains-plugin.version>
-        <source-plugin.version>3.3.1</source-plugin.version>
-        <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
-        <gpg-plugin.version>3.2.8</gpg-plugin.version>
-        <cyclonedx-plugin.version>2.9.3</cyclonedx-plugin.version>
-        <build-helper-plugin.version>3.6.2</build-helper-plugin.version>
         <pitest.version>1.30.2</pitest.version>
         <pitest-junit5.version>1.2.3</pitest-junit5.version>
         <jacoco.version>0.8.15</jacoco.version>
         <standardwebhooks.version>1.3.0</standardwebhooks.version>
         <playwright.version>1.64.0</playwright.version>
         <keycloak.version>26.7.3</keycloak.version>
-        <formatter-plugin.version>2.27.0</formatter-plugin.version>
-        <impsort-plugin.version>1.13.0</impsort-plugin.version>
         <format.goal>format</format.goal>
         <impsort.goal>sort</impsort.goal>
         <!-- Tests of Quarkus run code once, in new class loaders: to optimize and to verify it would take more time than it saves.
@@ -120,17 +100,18 @@
         <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingSummary:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir</errorprone.options>
         <errorprone.of-main>-Xplugin:ErrorProne -XepDisableAllChecks ${errorprone.options}</errorprone.of-main>
         <errorprone.of-tests>-XDerrorprone=off</errorprone.of-tests>
-        <!-- A test with a tag only runs in the stage of that name (see .ci/stage), with -Pthorough, or by its name. -->
-        <excludedGroups>any()</excludedGroups>
-        <!-- Maven prints only the tests that fail. The rest is in target/surefire-reports and failsafe-reports. -->
+        <!-- A test with one of these tags runs in the part of that name (see .ci/part). Not any(): @QuarkusTest has a tag too. -->
+        <excludedGroups>slow,browser,processes,update,core,mutants,combinations,fuzz,applications,restarts,flag-suites,soak,long,all-updates,keycloak,kubernetes,monitoring,other-applications,native,tutorials</excludedGroups>
+        <!-- The logs of the tests are in target/surefire-reports and failsafe-reports. -->
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-        <test.prints-classes>false</test.prints-classes>
-        <!-- Skips the packaging of the applications that only those tests start. -->
-        <skipThorough>true</skipThorough>
+        <!-- Skips the packaging of the applications that only tests with a tag start. -->
+        <skipTestApplications>true</skipTestApplications>
         <!-- An application sets these: whether it is packaged, whether -Dnative builds target/NAME-runner, and that name. -->
         <skipPackaging>false</skipPackaging>
         <skipExecutable>true</skipExecutable>
         <executable.name>${project.build.finalName}</executable.name>
+        <!-- An application that the tests start often sets this to "prepare-package": a @QuarkusIntegrationTest starts the last package. -->
+        <for-archive.phase>none</for-archive.phase>
         <!-- A newer JDK may warn of more. -->
         <warnings.fail>false</warnings.fail>
     </properties>
@@ -306,15 +287,15 @@
             <plugins>
                 <plugin>
                     <artifactId>maven-clean-plugin</artifactId>
-                    <version>${clean-plugin.version}</version>
+                    <version>3.5.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-resources-plugin</artifactId>
-                    <version>${resources-plugin.version}</version>
+                    <version>3.3.1</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-compiler-plugin</artifactId>
-                    <version>${compiler-plugin.version}</version>
+                    <version>3.14.0</version>
                     <configuration>
                         <parameters>true</parameters>
                         <showWarnings>true</showWarnings>
@@ -357,13 +338,12 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-jar-plugin</artifactId>
-                    <version>${jar-plugin.version}</version>
+                    <version>3.4.2</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>${surefire-plugin.version}</version>
                     <configuration>
-                        <printSummary>${test.prints-classes}</printSummary>
                         <systemPropertyVariables>
                             <java.util.logging.manager>${test.log-manager}</java.util.logging.manager>
                         </systemPropertyVariables>
@@ -373,7 +353,6 @@
                     <artifactId>maven-failsafe-plugin</artifactId>
                     <version>${surefire-plugin.version}</version>
                     <configuration>
-                        <printSummary>${test.prints-classes}</printSummary>
                         <systemPropertyVariables>
                             <java.util.logging.manager>${test.log-manager}</java.util.logging.manager>
                         </systemPropertyVariables>
@@ -389,29 +368,29 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-install-plugin</artifactId>
-                    <version>${install-plugin.version}</version>
+                    <version>3.1.4</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>${deploy-plugin.version}</version>
+                    <version>3.1.4</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-site-plugin</artifactId>
-                    <version>${site-plugin.version}</version>
+                    <version>3.21.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
-                    <version>${dependency-plugin.version}</version>
+                    <version>3.8.1</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-toolchains-plugin</artifactId>
-                    <version>${toolchains-plugin.version}</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <!-- Shares Ports as a source file, because ./mvnw -pl runtime test would not build a separate module. -->
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>build-helper-maven-plugin</artifactId>
-                    <version>${build-helper-plugin.version}</version>
+                    <version>3.6.2</version>
                     <configuration>
                         <sources>
                             <source>${maven.multiModuleProjectDirectory}/integration-tests/src/main/java</source>
@@ -450,12 +429,12 @@
                 <plugin>
                     <groupId>io.quarkus</groupId>
                     <artifactId>quarkus-config-doc-maven-plugin</artifactId>
-                    <version>${config-doc-plugin.version}</version>
+                    <version>3.33.1</version>
                 </plugin>
                 <plugin>
                     <!-- The workflow of Quarkiverse expects a tag that is only the version, and pushes it itself. -->
                     <artifactId>maven-release-plugin</artifactId>
-                    <version>${release-plugin.version}</version>
+                    <version>3.1.1</version>
                     <configuration>
                         <autoVersionSubmodules>true</autoVersionSubmodules>
                         <tagNameFormat>@{project.version}</tagNameFormat>
@@ -469,7 +448,7 @@
         <plugins>
             <plugin>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>${enforcer-plugin.version}</version>
+                <version>3.6.1</version>
                 <executions>
                     <execution>
                         <id>enforce</id>
@@ -494,7 +473,7 @@
             <plugin>
                 <groupId>net.revelc.code.formatter</groupId>
                 <artifactId>formatter-maven-plugin</artifactId>
-                <version>${formatter-plugin.version}</version>
+                <version>2.27.0</version>
                 <dependencies>
                     <dependency>
                         <groupId>io.quarkus</groupId>
@@ -523,7 +502,7 @@
             <plugin>
                 <groupId>net.revelc.code</groupId>
                 <artifactId>impsort-maven-plugin</artifactId>
-                <version>${impsort-plugin.version}</version>
+                <version>1.13.0</version>
                 <configuration>
                     <groups>java.,javax.,jakarta.,org.,com.</groups>
                     <staticGroups>*</staticGroups>
@@ -554,7 +533,7 @@
                 <maven.test.skip>true</maven.test.skip>
                 <skipITs>true</skipITs>
                 <skipExtensionValidation>true</skipExtensionValidation>
-                <skipThorough>false</skipThorough>
+                <skipTestApplications>false</skipTestApplications>
             </properties>
             <build>
                 <pluginManagement>
@@ -626,13 +605,37 @@
             </build>
         </profile>
         <profile>
-            <!-- The tests that ./mvnw verify leaves out because they take long. -Dgroups=TAG chooses those of one stage. -->
-            <id>thorough</id>
+            <!-- The one build of .ci/run. It packages all applications that tests start. -->
+            <id>stages</id>
             <properties>
-                <groups>any()</groups>
-                <excludedGroups/>
-                <skipThorough>false</skipThorough>
+                <skipTestApplications>false</skipTestApplications>
             </properties>
+            <build>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>io.quarkus</groupId>
+                            <artifactId>quarkus-maven-plugin</artifactId>
+                            <executions>
+                                <execution>
+                                    <!-- A second package, from which the JVM can archive the classes: see QuickStarts. -->
+                                    <id>for-archive</id>
+                                    <phase>${for-archive.phase}</phase>
+                                    <goals>
+                                        <goal>build</goal>
+                                    </goals>
+                                    <configuration>
+                                        <properties>
+                                            <quarkus.package.jar.type>aot-jar</quarkus.package.jar.type>
+                                            <quarkus.package.output-directory>app-for-archive</quarkus.package.output-directory>
+                                        </properties>
+                                    </configuration>
+                                </execution>
+                            </executions>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
         </profile>
         <profile>
             <!-- The default checks of Error Prone, on all sources. -->
@@ -682,13 +685,12 @@
             </activation>
             <properties>
                 <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-                <test.prints-classes>true</test.prints-classes>
                 <excludedGroups/>
-                <skipThorough>false</skipThorough>
+                <skipTestApplications>false</skipTestApplications>
             </properties>
         </profile>
         <profile>
-            <!-- With -Dit.test, nothing but those tests: ./mvnw verify -Dit.test=FailureIT -pl integration-tests/cluster -am -->
+            <!-- With -Dit.test, nothing but those tests: ./mvnw verify -Pstages -Dit.test=FailureIT -pl integration-tests/cluster -am -->
             <id>chosen-integration-tests</id>
             <activation>
                 <property>
@@ -697,21 +699,10 @@
             </activation>
             <properties>
                 <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
-                <test.prints-classes>true</test.prints-classes>
                 <excludedGroups/>
-                <skipThorough>false</skipThorough>
+                <skipTestApplications>false</skipTestApplications>
                 <test>none</test>
                 <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Nothing but the longest tests with processes. See the profile of the same name in integration-tests/cluster. -->
-            <id>long</id>
-            <properties>
-                <test>none</test>
-                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>MembershipIT,RetryStormIT,SnapshotKillIT,RehearsedRestartIT,DeploymentIT,FailoverIT,FaultsIT,StatefulSetIT,WatchIT,NoisyNeighbourIT,WebhooksIT,WorstInputsIT,StoreUnderLoadIT,RestartsUnderChecksIT,LongTrialIT</it.test>
                 <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
             </properties>
         </profile>
@@ -724,7 +715,7 @@
                 </property>
             </activation>
             <properties>
-                <skipThorough>false</skipThorough>
+                <skipTestApplications>false</skipTestApplications>
             </properties>
             <build>
                 <pluginManagement>
@@ -776,81 +767,6 @@
             </build>
         </profile>
         <profile>
-            <!-- Nothing but SoakIT: ./mvnw verify -Psoak -pl integration-tests/cluster -am -->
-            <id>soak</id>
-            <properties>
-                <soak.minutes>10</soak.minutes>
-                <test>none</test>
-                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>SoakIT,WrongClocksIT</it.test>
-                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Nothing but the tests with the released version: ./mvnw verify -Preleased -pl integration-tests/cluster -am -->
-            <id>released</id>
-            <properties>
-                <excludedGroups/>
-                <!-- Version 0.1.0. -->
-                <released.commit>8b28725</released.commit>
-                <test>none</test>
-                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>ReleasedVersionIT,ReleasedFollowersIT,ReleasedTokensIT</it.test>
-                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Nothing but MonitoringIT: ./mvnw verify -Pmonitoring -pl integration-tests/cluster -am -->
-            <id>monitoring</id>
-            <properties>
-                <monitoring>true</monitoring>
-                <test>none</test>
-                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>MonitoringIT</it.test>
-                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Nothing but the tests on Kubernetes: ./mvnw verify -Pkubernetes -pl integration-tests/cluster -am -->
-            <id>kubernetes</id>
-            <properties>
-                <test>none</test>
-                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>Kubernetes*IT</it.test>
-                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Nothing but the tests of the console: ./mvnw verify -Pbrowser -pl integration-tests/console -am -->
-            <id>browser</id>
-            <properties>
-                <test>none</test>
-                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>Console*IT</it.test>
-                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Nothing but the tests with Keycloak: ./mvnw verify -Pkeycloak -pl integration-tests/keycloak -am -->
-            <id>keycloak</id>
-            <properties>
-                <test>none</test>
-                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>KeycloakIT,TeamsIT,CommandLoginIT</it.test>
-                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Nothing but OtherApplicationsIT: ./mvnw verify -Pother-applications -pl integration-tests/cluster -am -->
-            <id>other-applications</id>
-            <properties>
-                <test>none</test>
-                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <it.test>OtherApplicationsIT</it.test>
-                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-            </properties>
-        </profile>
-        <profile>
             <!-- Quarkiverse deploys with -DperformRelease, and signs the files afterwards. -->
             <id>quarkiverse</id>
             <activation>
@@ -875,7 +791,7 @@
                 <plugins>
                     <plugin>
                         <artifactId>maven-source-plugin</artifactId>
-                        <version>${source-plugin.version}</version>
+                        <version>3.3.1</version>
                         <executions>
                             <execution>
                                 <id>attach-sources</id>
@@ -887,7 +803,7 @@
                     </plugin>
                     <plugin>
                         <artifactId>maven-javadoc-plugin</artifactId>
-                        <version>${javadoc-plugin.version}</version>
+                        <version>3.12.0</version>
                         <executions>
                             <execution>
                                 <id>attach-javadocs</id>
@@ -906,7 +822,7 @@
                     <plugin>
                         <groupId>org.cyclonedx</groupId>
                         <artifactId>cyclonedx-maven-plugin</artifactId>
-                        <version>${cyclonedx-plugin.version}</version>
+                        <version>2.9.3</version>
                         <executions>
                             <execution>
                                 <goals>
@@ -921,7 +837,7 @@
                     </plugin>
                     <plugin>
                         <artifactId>maven-gpg-plugin</artifactId>
-                        <version>${gpg-plugin.version}</version>
+                        <version>3.2.8</version>
                         <executions>
                             <execution>
                                 <goals>
@@ -934,11 +850,11 @@
             </build>
         </profile>
         <profile>
-            <!-- The newest LTS line of Quarkus 3. CONTRIBUTING.md says which tests can't run there. -->
+            <!-- The newest LTS line of Quarkus 3, as it was tested: see "Other versions of Quarkus" in CONTRIBUTING.md. -->
             <id>newer-quarkus</id>
             <properties>
                 <quarkus.version>3.40.2</quarkus.version>
-                <!-- Some artifacts of that version are not in Maven Central. These are of the version that this is built on. -->
+                <!-- For the artifacts that we could not resolve in that version. -->
                 <quarkus-for-tests.version>3.33.2</quarkus-for-tests.version>
                 <stork.version>2.7.9</stork.version>
                 <dekorate.version>4.1.5</dekorate.version>
@@ -1047,21 +963,6 @@
                     </plugins>
                 </pluginManagement>
             </build>
-        </profile>
-        <profile>
-            <!-- Nothing but the tests with libraries of Quarkus 4: ./mvnw verify -Pquarkus-4 -pl integration-tests/quarkus-4 -am -->
-            <id>quarkus-4</id>
-            <properties>
-                <skipTests>true</skipTests>
-            </properties>
-        </profile>
-        <profile>
-            <!-- Nothing but the twins, on a newer Quarkus than the extension is built with:
-                 ./mvnw verify -Ptwins-on-newer-quarkus -pl integration-tests/twins/live -am -->
-            <id>twins-on-newer-quarkus</id>
-            <properties>
-                <skipTests>true</skipTests>
-            </properties>
         </profile>
         <profile>
             <!-- In CI the format is checked, not made, and no warning is let through. -->

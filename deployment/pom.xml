@@ -197,7 +197,7 @@
                                 <id>default-test</id>
                                 <configuration>
                                     <excludes combine.children="append">
-                                        <!-- It needs an artifact that is not in Maven Central: see CONTRIBUTING.md. -->
+                                        <!-- It needs an artifact that we could not resolve: see CONTRIBUTING.md. -->
                                         <exclude>**/KubernetesTargetsTest.java</exclude>
                                     </excludes>
                                 </configuration>

@@ -12,6 +12,7 @@
     <name>Quarkus Raft Config - Integration Tests</name>
 
     <modules>
+        <module>stages</module>
         <module>combinations</module>
         <module>fuzzing</module>
         <module>app</module>
@@ -80,7 +81,7 @@
 
     <profiles>
         <profile>
-            <!-- Applications for KubernetesIT and KubernetesStoreIT: see the profile of the same name in the parent POM. -->
+            <!-- Applications for KubernetesIT and KubernetesStoreIT. -->
             <id>kubernetes</id>
             <modules>
                 <module>ledger</module>
@@ -88,7 +89,7 @@
             </modules>
         </profile>
         <profile>
-            <!-- Two applications without the extension, for OtherApplicationsIT: see the profile of the same name in the parent POM. -->
+            <!-- Two applications without the extension, for OtherApplicationsIT. -->
             <id>other-applications</id>
             <modules>
                 <module>spring-boot</module>
@@ -96,28 +97,28 @@
             </modules>
         </profile>
         <profile>
-            <!-- Only for the stage of the same name, because it downloads a broker. -->
+            <!-- Only for the part of the same name, because it downloads a broker. -->
             <id>kafka</id>
             <modules>
                 <module>kafka</module>
             </modules>
         </profile>
         <profile>
-            <!-- The service of ConnectionsPageIT, in the stage tutorials. -->
+            <!-- The service of ConnectionsPageIT, in the part tutorials. -->
             <id>postgresql</id>
             <modules>
                 <module>postgresql</module>
             </modules>
         </profile>
         <profile>
-            <!-- See the profile of the same name in the parent POM. -->
+            <!-- Only for the part of the same name, because it needs Java 21. -->
             <id>quarkus-4</id>
             <modules>
                 <module>quarkus-4</module>
             </modules>
         </profile>
         <profile>
-            <!-- Only for the stage of the same name, because its test needs the extensions in the local Maven repository. -->
+            <!-- Only for the part of the same name, because its test needs the extensions in the local Maven repository. -->
             <id>codestart</id>
             <modules>
                 <module>codestart</module>

@@ -487,7 +487,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- See the parent POM. -->
+            <!-- For the tests with a tag. -->
             <id>thorough</id>
             <properties>
                 <forkCount>2</forkCount>

@@ -18,6 +18,7 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <skipExecutable>false</skipExecutable>
         <executable.name>store</executable.name>
+        <for-archive.phase>prepare-package</for-archive.phase>
     </properties>
 
     <!-- The versions in the BOM of Quarkus have advisories: see SECURITY.md. Remove these when the BOM has newer ones. -->

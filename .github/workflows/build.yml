@@ -1,4 +1,4 @@
-# Runs the stages of .ci/run, each as a job of its own: the usual ones for each change, and all of them each night and before a release.
+# Runs the stages of .ci/run, each part as a job of its own: the usual ones for each change, and all of them each night and before a release.
 name: Build
 
 on:
@@ -10,7 +10,7 @@ on:
   workflow_dispatch:
     inputs:
       stages:
-        description: The names of stages, or "all"
+        description: The names of stages or parts, or "all"
         type: string
         default: all
   workflow_call:
@@ -27,7 +27,7 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  stages:
+  parts:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     outputs:
@@ -45,16 +45,17 @@ jobs:
           STAGES: ${{ github.event_name == 'schedule' && 'all' || inputs.stages }}
 
   test:
-    needs: stages
-    name: ${{ matrix.stage }}
+    needs: parts
+    name: ${{ matrix.part }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    # On two cores, these five take more than an hour. The longest is "long", with up to 141 minutes.
+    timeout-minutes: ${{ contains(fromJSON('["long", "kubernetes", "pit", "native", "all-updates"]'), matrix.part) && 240 || 90 }}
     strategy:
       fail-fast: false
       matrix:
-        stage: ${{ fromJSON(needs.stages.outputs.names) }}
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
     env:
-      STAGE: ${{ matrix.stage }}
+      PART: ${{ matrix.part }}
     steps:
       - uses: actions/checkout@v7
         with:
@@ -69,15 +70,21 @@ jobs:
             25
             17
           cache: maven
-      - if: matrix.stage == 'native'
+      - if: contains(matrix.part, 'update')
+        uses: actions/cache@v5
+        with:
+          path: ~/.cache/quarkus-raft-config/released
+          key: released-${{ matrix.part }}-${{ hashFiles('.ci/part') }}
+          restore-keys: released-${{ matrix.part }}-
+      - if: matrix.part == 'native'
         uses: graalvm/setup-graalvm@v1
         with: { distribution: graalvm-community, java-version: 25, set-java-home: false }
-      # A stage installs programs with it if those of the runner have the wrong version.
+      # A part installs programs with it if those of the runner have the wrong version.
       - uses: mamba-org/setup-micromamba@v2
         with: { init-shell: none }
-      - if: matrix.stage != 'kubernetes'
-        run: .ci/run "$STAGE"
-      - if: matrix.stage == 'kubernetes'
+      - if: matrix.part != 'kubernetes'
+        run: .ci/run "$PART"
+      - if: matrix.part == 'kubernetes'
         run: |
           # The images of the test are made of Debian's packages.
           sudo apt-get update -qq && sudo apt-get install -y -qq debian-archive-keyring
@@ -85,7 +92,7 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: reports-${{ matrix.stage }}
+          name: reports-${{ matrix.part }}
           path: |
             */target/*-reports/
             */*/target/*-reports/

@@ -16,6 +16,7 @@
         <app.extension>quarkus-raft-config</app.extension>
         <skipExecutable>false</skipExecutable>
         <executable.name>shop</executable.name>
+        <for-archive.phase>prepare-package</for-archive.phase>
     </properties>
 
     <dependencies>
@@ -106,12 +107,16 @@
             </build>
         </profile>
         <profile>
-            <!-- The next version of the shop, for FailedStartIT: it requires more configuration. -->
+            <!-- For the tests with a tag. -->
             <id>thorough</id>
             <properties>
                 <!-- These have no tag, but Quarkus would build their application before JUnit reads the tags. -->
                 <surefire.excludes>**/ShopTest.java,**/DiscountTest.java</surefire.excludes>
             </properties>
+        </profile>
+        <profile>
+            <!-- The next version of the shop, for FailedStartIT: it requires more configuration. -->
+            <id>stages</id>
             <build>
                 <plugins>
                     <plugin>
@@ -120,6 +125,8 @@
                         <executions>
                             <execution>
                                 <id>next-version</id>
+                                <!-- ShopIT starts the last package, which must be the ordinary one. -->
+                                <phase>prepare-package</phase>
                                 <goals>
                                     <goal>build</goal>
                                 </goals>
@@ -127,33 +134,6 @@
                                     <properties>
                                         <shop.next-version>true</shop.next-version>
                                         <quarkus.package.output-directory>next-version</quarkus.package.output-directory>
-                                    </properties>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
-            <!-- For RehearsedRestartIT. -->
-            <id>long</id>
-            <build>
-                <plugins>
-                    <plugin>
-                        <groupId>io.quarkus</groupId>
-                        <artifactId>quarkus-maven-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <!-- A second package from which the JVM can archive the classes: see "Starting quickly" in docs/how-to/operations.md. -->
-                                <id>for-archive</id>
-                                <goals>
-                                    <goal>build</goal>
-                                </goals>
-                                <configuration>
-                                    <properties>
-                                        <quarkus.package.jar.type>aot-jar</quarkus.package.jar.type>
-                                        <quarkus.package.output-directory>app-for-archive</quarkus.package.output-directory>
                                     </properties>
                                 </configuration>
                             </execution>

@@ -23,10 +23,11 @@
         <cluster.watch-seconds>3</cluster.watch-seconds>
         <cluster.undisturbed-seconds>5</cluster.undisturbed-seconds>
         <cluster.starts-give-way>false</cluster.starts-give-way>
-        <!-- Whether the tests run that only the profile long has. -->
-        <cluster.long>false</cluster.long>
-        <!-- See ClassArchive. -->
-        <cluster.archive>false</cluster.archive>
+        <!-- How many leaders WebhooksIT kills. -->
+        <cluster.webhook-kills>1</cluster.webhook-kills>
+        <soak.minutes>10</soak.minutes>
+        <!-- A build of a released commit never changes, so all clones share it. -->
+        <released.directory>${user.home}/.cache/quarkus-raft-config/released</released.directory>
         <!-- Quarkus' own is not on the class path of these tests. -->
         <test.log-manager>java.util.logging.LogManager</test.log-manager>
         <!-- The application comes from its own module's target directory, so that nothing needs to be installed. -->
@@ -111,20 +112,18 @@
                         <cluster.kills>${cluster.kills}</cluster.kills>
                         <cluster.pods>${cluster.pods}</cluster.pods>
                         <cluster.snapshot-kills>${cluster.snapshot-kills}</cluster.snapshot-kills>
-                        <cluster.long>${cluster.long}</cluster.long>
+                        <cluster.webhook-kills>${cluster.webhook-kills}</cluster.webhook-kills>
                         <cluster.transactions>${cluster.transactions}</cluster.transactions>
                         <cluster.watch-seconds>${cluster.watch-seconds}</cluster.watch-seconds>
                         <cluster.undisturbed-seconds>${cluster.undisturbed-seconds}</cluster.undisturbed-seconds>
                         <cluster.starts-give-way>${cluster.starts-give-way}</cluster.starts-give-way>
-                        <cluster.archive>${cluster.archive}</cluster.archive>
                         <cluster.secured>${project.basedir}/../secured/target/quarkus-app/quarkus-run.jar</cluster.secured>
                         <cluster.plain-quarkus>${project.basedir}/../plain-quarkus/target/quarkus-app/quarkus-run.jar</cluster.plain-quarkus>
                         <cluster.ledger>${project.basedir}/../ledger/target</cluster.ledger>
-                        <released.directory>${project.build.directory}/released</released.directory>
-                        <!-- These are empty unless a profile sets them, and their tests are then skipped. -->
+                        <released.directory>${released.directory}</released.directory>
                         <soak.minutes>${soak.minutes}</soak.minutes>
+                        <!-- These are empty unless a part or a profile sets them. -->
                         <released.commit>${released.commit}</released.commit>
-                        <monitoring>${monitoring}</monitoring>
                         <kubernetes.directory>${kubernetes.directory}</kubernetes.directory>
                         <kubernetes.stops>${kubernetes.stops}</kubernetes.stops>
                         <cluster.spring-boot>${cluster.spring-boot}</cluster.spring-boot>
@@ -260,42 +259,6 @@
         </profile>
         <profile>
             <!-- See the profile of the same name in the parent POM. -->
-            <id>thorough</id>
-            <properties>
-                <cluster.archive>true</cluster.archive>
-            </properties>
-            <dependencies>
-                <!-- Only for the order of the reactor: the tests with faults need the processors for themselves. -->
-                <dependency>
-                    <groupId>io.quarkiverse.raftconfig</groupId>
-                    <artifactId>quarkus-raft-config-it-combinations</artifactId>
-                    <version>${project.version}</version>
-                    <type>pom</type>
-                    <scope>provided</scope>
-                    <exclusions>
-                        <exclusion>
-                            <groupId>*</groupId>
-                            <artifactId>*</artifactId>
-                        </exclusion>
-                    </exclusions>
-                </dependency>
-                <dependency>
-                    <groupId>io.quarkiverse.raftconfig</groupId>
-                    <artifactId>quarkus-raft-config-it-starts</artifactId>
-                    <version>${project.version}</version>
-                    <type>pom</type>
-                    <scope>provided</scope>
-                    <exclusions>
-                        <exclusion>
-                            <groupId>*</groupId>
-                            <artifactId>*</artifactId>
-                        </exclusion>
-                    </exclusions>
-                </dependency>
-            </dependencies>
-        </profile>
-        <profile>
-            <!-- See the profile of the same name in the parent POM. -->
             <id>executables</id>
             <activation>
                 <property>
@@ -310,8 +273,8 @@
             </properties>
         </profile>
         <profile>
-            <!-- Clusters of the released version and of this one: see the profile of the same name in the parent POM. -->
-            <id>released</id>
+            <!-- ReleasedVersionIT starts an application that only this profile packages. -->
+            <id>stages</id>
             <dependencies>
                 <!-- Only for the order of the reactor. -->
                 <dependency>
@@ -330,7 +293,7 @@
             </dependencies>
         </profile>
         <profile>
-            <!-- The manifests on a Kubernetes, whose files are kept in kubernetes.directory: see the profile of the same name in the parent POM. -->
+            <!-- The manifests on a Kubernetes, whose files are kept in kubernetes.directory. -->
             <id>kubernetes</id>
             <properties>
                 <kubernetes.directory>${project.build.directory}/kubernetes</kubernetes.directory>
@@ -370,7 +333,7 @@
             </dependencies>
         </profile>
         <profile>
-            <!-- The shop, and applications without the extension: see the profile of the same name in the parent POM. -->
+            <!-- The shop, and applications without the extension. -->
             <id>other-applications</id>
             <properties>
                 <cluster.spring-boot>${project.basedir}/../spring-boot/target/quarkus-raft-config-it-spring-boot-${project.version}.jar</cluster.spring-boot>
@@ -406,7 +369,7 @@
             </dependencies>
         </profile>
         <profile>
-            <!-- The service of ConnectionsPageIT, in the stage tutorials. -->
+            <!-- The service of ConnectionsPageIT, in the part tutorials. -->
             <id>postgresql</id>
             <properties>
                 <cluster.postgresql>${project.basedir}/../postgresql/target/quarkus-app/quarkus-run.jar</cluster.postgresql>
@@ -433,11 +396,10 @@
                  restarts with an archive of classes, ten thousand transactions heard of, deaf and mute leaders watched for a minute, and a minute in which nothing happens. -->
             <id>long</id>
             <properties>
-                <excludedGroups/>
                 <cluster.kills>30</cluster.kills>
                 <cluster.pods>7</cluster.pods>
                 <cluster.snapshot-kills>200</cluster.snapshot-kills>
-                <cluster.long>true</cluster.long>
+                <cluster.webhook-kills>10</cluster.webhook-kills>
                 <cluster.transactions>10000</cluster.transactions>
                 <cluster.watch-seconds>60</cluster.watch-seconds>
                 <cluster.undisturbed-seconds>60</cluster.undisturbed-seconds>

@@ -18,6 +18,9 @@
         <test.log-manager>java.util.logging.LogManager</test.log-manager>
         <!-- Where ConsolePicturesIT saves its pictures. -->
         <console.pictures>${project.build.directory}/pictures</console.pictures>
+        <!-- The tests wait half of their time. So two JVMs run them, each with its browser and its nodes. -->
+        <forkCount>2</forkCount>
+        <for-archive.phase>prepare-package</for-archive.phase>
     </properties>
 
     <dependencies>
@@ -80,7 +83,7 @@
                         <console.app>${project.build.directory}/quarkus-app/quarkus-run.jar</console.app>
                         <console.store>${project.basedir}/../../store/target/quarkus-app/quarkus-run.jar</console.store>
                         <console.orders>${project.basedir}/../orders/target/quarkus-app/quarkus-run.jar</console.orders>
-                        <console.directory>${project.build.directory}/clusters</console.directory>
+                        <console.directory>${project.build.directory}/clusters/${surefire.forkNumber}/nodes</console.directory>
                         <console.pictures>${console.pictures}</console.pictures>
                     </systemPropertyVariables>
                 </configuration>
@@ -90,7 +93,14 @@
 
     <profiles>
         <profile>
-            <!-- The tests in a browser: see the profile of the same name in the parent POM. -->
+            <!-- See the profile of the same name in the parent POM. -->
+            <id>stages</id>
+            <properties>
+                <skipPackaging>false</skipPackaging>
+            </properties>
+        </profile>
+        <profile>
+            <!-- The driver of the browser, and the applications that the tests start. -->
             <id>browser</id>
             <properties>
                 <skipITs>false</skipITs>

@@ -85,14 +85,14 @@
 
     <profiles>
         <profile>
-            <!-- See the profile of the same name in the parent POM. -->
+            <!-- For the tests with a tag. -->
             <id>thorough</id>
             <properties>
                 <surefire.excludes/>
             </properties>
         </profile>
         <profile>
-            <!-- A real Keycloak: see the profile of the same name in the parent POM. -->
+            <!-- A real Keycloak, and the driver of the browser. -->
             <id>keycloak</id>
             <properties>
                 <skipITs>false</skipITs>

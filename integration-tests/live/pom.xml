@@ -12,8 +12,9 @@
     <description>An application whose beans, REST clients, jobs, pools and caches are live</description>
 
     <properties>
-        <skipPackaging>${skipThorough}</skipPackaging>
+        <skipPackaging>${skipTestApplications}</skipPackaging>
         <skipExecutable>false</skipExecutable>
+        <for-archive.phase>prepare-package</for-archive.phase>
     </properties>
 
     <dependencies>

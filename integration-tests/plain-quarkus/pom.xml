@@ -12,7 +12,7 @@
     <description>An application without the extension that reads the configuration of the shop. Only the profile "other-applications" builds it</description>
 
     <properties>
-        <!-- Maven Central lacks the parent of 3.33.2. -->
+        <!-- We could not resolve its parent POM in 3.33.2. -->
         <config-client.version>3.30.6</config-client.version>
     </properties>
 

@@ -15,14 +15,14 @@
         <!-- Of all managed versions. -->
         <quarkus.version>${quarkus-4.version}</quarkus.version>
         <forkCount>2</forkCount>
-        <!-- Also the tests with a tag: no other stage runs them with these libraries. -->
+        <!-- Also the tests with a tag: no other part runs them with these libraries. -->
         <excludedGroups/>
         <runtime.directory>${project.basedir}/../../runtime</runtime.directory>
     </properties>
 
     <dependencyManagement>
         <dependencies>
-            <!-- The 2.20.0 of the BOM is missing in some mirrors of Maven Central. -->
+            <!-- We could not resolve the 2.20.0 of the BOM. -->
             <dependency>
                 <groupId>io.smallrye.common</groupId>
                 <artifactId>smallrye-common-classloader</artifactId>
@@ -32,7 +32,7 @@
     </dependencyManagement>
 
     <dependencies>
-        <!-- The extension alone: what it needs is below, as far as it is published for Quarkus 4. -->
+        <!-- The extension alone: what it needs is below, as far as we could resolve it for Quarkus 4. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
             <artifactId>quarkus-raft-config-core</artifactId>

@@ -78,7 +78,7 @@
 
     <profiles>
         <profile>
-            <!-- See the profile of the same name in the parent POM. -->
+            <!-- For the tests with a tag. -->
             <id>thorough</id>
             <properties>
                 <!-- For the same reason: it has no tag. -->
@@ -87,7 +87,7 @@
         </profile>
         <profile>
             <!-- ReleasedVersionIT starts this application. -->
-            <id>released</id>
+            <id>stages</id>
             <properties>
                 <skipPackaging>false</skipPackaging>
             </properties>

@@ -12,7 +12,7 @@
     <description>An application that reads its configuration in many ways. Its real starts judge what the store says about writes</description>
 
     <properties>
-        <skipPackaging>${skipThorough}</skipPackaging>
+        <skipPackaging>${skipTestApplications}</skipPackaging>
         <skipExecutable>false</skipExecutable>
         <executable.name>starts</executable.name>
     </properties>

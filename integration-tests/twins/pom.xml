@@ -42,7 +42,7 @@
 
     <profiles>
         <profile>
-            <!-- Maven Central lacks these extensions in the version of the profile twins-on-newer-quarkus. -->
+            <!-- We could not resolve these extensions in the version of the profile twins-on-newer-quarkus. -->
             <id>messaging-and-redis</id>
             <activation>
                 <activeByDefault>true</activeByDefault>
@@ -63,12 +63,11 @@
             </dependencies>
         </profile>
         <profile>
-            <!-- Only the application has this version: see the profile of the same name in the parent POM. -->
+            <!-- Only the application has this version. The extension is built as usual. -->
             <id>twins-on-newer-quarkus</id>
             <properties>
                 <quarkus.version>3.37.3</quarkus.version>
                 <twins.messaging-and-redis>false</twins.messaging-and-redis>
-                <skipTests>false</skipTests>
             </properties>
             <build>
                 <directory>${project.basedir}/target/newer-quarkus</directory>

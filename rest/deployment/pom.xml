@@ -125,7 +125,7 @@
 
     <profiles>
         <profile>
-            <!-- See the parent POM. All tests of dev mode have this tag. -->
+            <!-- For the tests with a tag. All tests of dev mode have one. -->
             <id>thorough</id>
             <dependencies>
                 <!-- Dev mode must start with OpenAPI, and QuarkusDevModeTest can't add an extension. -->
@@ -177,7 +177,7 @@
                                 <id>default-test</id>
                                 <configuration>
                                     <excludes combine.children="append">
-                                        <!-- They need artifacts that are not in Maven Central: see CONTRIBUTING.md. -->
+                                        <!-- They need artifacts that we could not resolve: see CONTRIBUTING.md. -->
                                         <exclude>**/ApprovalsTest.java</exclude>
                                         <exclude>**/ConsoleLoginTest.java</exclude>
                                         <exclude>**/CsrfFilterTest.java</exclude>

@@ -34,7 +34,7 @@ class SettingsPageTest {
     private static final Set<String> AMBIGUOUS = Set.of("application", "enabled", "live", "open");
 
     @Test
-    @DisabledIfSystemProperty(named = "quickly", matches = ".*", disabledReason = "runs in the stage verify: a quick build does not read the Javadoc")
+    @DisabledIfSystemProperty(named = "quickly", matches = ".*", disabledReason = "A quick build does not read the Javadoc.")
     void theReferenceHasEachSettingWithAnAnchor() throws IOException {
         // when the anchors are added to what the build has generated
         String page = SETTING.matcher(Files.readString(GENERATED))

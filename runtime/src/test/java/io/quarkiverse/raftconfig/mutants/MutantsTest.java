@@ -63,7 +63,7 @@ class MutantsTest {
         assertThat(seeds()).isNotEmpty().allSatisfy(seed -> assertThat(sound.verdictOfSeed(seed)).as("seed %d", seed).isNull());
     }
 
-    /** An ordinary build finds what a change of the sources has broken here, before the stage {@code mutants}. */
+    /** An ordinary build finds what a change of the sources has broken here, before the part {@code mutants}. */
     @Test
     void allFitTheSources() {
         assertThat(Mutant.all()).allSatisfy(mutant -> assertThat(mutant.sources()).isNotEmpty());

@@ -38,6 +38,8 @@ final class WarmUp {
     private static final String PATH = "/raft-config/v1/properties/raft-config-warm-up";
     /** The JVM compiles a method after about 250 calls. */
     private static final int DRY_RUNS = 300;
+    /** A system property, only for tests. */
+    private static final String SKIP = "raft-config.test.skip-warm-up";
     private static final Set<String> ALL_ADDRESSES = Set.of("0.0.0.0", "::", "[::]");
 
     private final Vertx vertx;
@@ -57,7 +59,7 @@ final class WarmUp {
     /** An executable is compiled already. A store of one member would only be unavailable for longer. */
     void begin(@Observes StartupEvent start) {
         RaftConfigHolder.ifMember(member -> {
-            if (ImageMode.current() == ImageMode.JVM && !member.status().peers().isEmpty()) {
+            if (ImageMode.current() == ImageMode.JVM && !member.status().peers().isEmpty() && !Boolean.getBoolean(SKIP)) {
                 isInProgress.set(true);
                 member.setWarmingUp(true);
                 int millis = member.limits().warmUpMillis();

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -34,7 +34,7 @@ import dev.openfeature.sdk.Value;
 import io.quarkiverse.raftconfig.runtime.schema.InvalidValue;
 
 /** The evaluator suite of open-feature/flagd-testbed 3.9.0, without the examples for the former hash. An unknown step fails. */
-@EnabledIfSystemProperty(named = "flagd.testbed", matches = ".+", disabledReason = "runs in the stage flag-suites")
+@Tag("flag-suites")
 class FlagdSuiteTest {
     private static final Pattern QUOTED = Pattern.compile("\"((?:\\\\.|[^\"])*)\"");
 

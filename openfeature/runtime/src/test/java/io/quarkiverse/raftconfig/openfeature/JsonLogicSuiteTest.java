@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import com.google.gson.JsonArray;
@@ -24,7 +24,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 
 /** Compares the rules with JsonLogic's {@code tests.json}, and with json-logic-js in Node.js. */
-@EnabledIfSystemProperty(named = "jsonlogic", matches = ".+", disabledReason = "runs in the stage flag-suites")
+@Tag("flag-suites")
 class JsonLogicSuiteTest {
 
     private static final int RULES = 100_000;

@@ -119,7 +119,7 @@ class CrashPointsTest {
     }
 
     @Test
-    void norWithNewSeeds(@NewSeed int first) throws IOException {
+    void theSameHoldsWithNewSeeds(@NewSeed int first) throws IOException {
         // given the journals of the tests above: with room for some commits, for one, and with late folds
         journalSectors = 48;
         crashEverywhere(first, 50, Runnable::run);

@@ -29,7 +29,7 @@ class RestartsTest {
 
     @Test
     @Tag("core")
-    void norWithNewSeeds(@NewSeed int first) {
+    void theSameHoldsWithNewSeeds(@NewSeed int first) {
         restartMembers(first, 4);
     }
 

@@ -8,7 +8,7 @@ import org.jboss.logging.Logger;
 import io.quarkus.arc.properties.IfBuildProperty;
 import io.quarkus.runtime.StartupEvent;
 
-/** Only in the next version of the shop, which the profile {@code thorough} builds for {@code FailedStartIT}. */
+/** Only in the next version of the shop, which the profile {@code stages} builds for {@code FailedStartIT}. */
 @Singleton
 @IfBuildProperty(name = "shop.next-version", stringValue = "true")
 public class TaxOffice {

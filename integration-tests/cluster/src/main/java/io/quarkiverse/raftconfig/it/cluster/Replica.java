@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -42,8 +41,6 @@ public final class Replica implements AutoCloseable {
     private static final Predicate<String> ALSO_OF_EXECUTABLES = Pattern
             .compile("-D|-Xm|-XX:\\+(ExitOnOutOfMemoryError|PrintGC)")
             .asPredicate();
-    /** Archives of classes, by the jar that they were made from. */
-    private static final Map<Path, Path> ARCHIVES = new ConcurrentHashMap<>();
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(Duration.ofSeconds(15))
@@ -80,11 +77,6 @@ public final class Replica implements AutoCloseable {
     /** Whether {@code app} is a native executable. It gets only those options of a JVM that it knows. */
     public static boolean isExecutable(Path app) {
         return !app.toString().endsWith(".jar");
-    }
-
-    /** From now on, all replicas that run {@code jar} start with this archive of its classes. */
-    public static void useArchive(Path jar, Path archive) {
-        ARCHIVES.put(jar, archive);
     }
 
     public Path app() {
@@ -168,9 +160,6 @@ public final class Replica implements AutoCloseable {
         } else {
             line.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             line.addAll(jvmOptions);
-            if (ARCHIVES.containsKey(app)) {
-                line.add("-XX:SharedArchiveFile=" + ARCHIVES.get(app));
-            }
         }
         var builder = new ProcessBuilder(line)
                 .directory(directory.toFile())
@@ -187,7 +176,7 @@ public final class Replica implements AutoCloseable {
             }
         });
         if (!isExecutable(app)) {
-            line.addAll(List.of("-jar", app.toString()));
+            line.addAll(QuickStarts.arguments(app, jvmOptions));
         }
         try {
             Files.createDirectories(directory);

@@ -22,10 +22,12 @@ final class Console implements BeforeAllCallback, BeforeEachCallback, AfterEachC
 
     private final List<Visitor> visitors = new ArrayList<>();
     private @Nullable Nodes nodes;
+    private @Nullable Browser browser;
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        nodes = context.getRoot().getStore(NAMESPACE).computeIfAbsent(Nodes.class, it -> Nodes.start(), Nodes.class);
+        browser = Chromium.browser(context);
+        nodes = context.getRoot().getStore(NAMESPACE).computeIfAbsent(Nodes.class, it -> new Nodes(), Nodes.class);
     }
 
     @Override
@@ -50,7 +52,7 @@ final class Console implements BeforeAllCallback, BeforeEachCallback, AfterEachC
 
     /** At an address that is no secure context for browsers, unlike localhost. */
     Visitor visitorOverPlainHttp(String user) {
-        URI node = URI.create("http://" + Nodes.OTHER_HOST + ":" + nodes().any().httpPort());
+        URI node = URI.create("http://" + Chromium.OTHER_HOST + ":" + nodes().any().httpPort());
         return visitor(user, node, new Browser.NewContextOptions().setLocale("en-US"));
     }
 
@@ -59,7 +61,7 @@ final class Console implements BeforeAllCallback, BeforeEachCallback, AfterEachC
     }
 
     private Visitor visitor(String user, URI at, Browser.NewContextOptions options) {
-        Visitor visitor = new Visitor(nodes().browser().newContext(options), at);
+        Visitor visitor = new Visitor(Objects.requireNonNull(browser).newContext(options), at);
         visitors.add(visitor);
         visitor.logIn(user);
         return visitor;

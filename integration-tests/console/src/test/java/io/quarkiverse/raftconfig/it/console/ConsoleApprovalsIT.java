@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.it.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -14,6 +15,7 @@ import com.microsoft.playwright.options.AriaRole;
 import io.quarkiverse.raftconfig.it.cluster.Reply;
 
 /** Changes that a second person has to approve. */
+@Tag("browser")
 class ConsoleApprovalsIT {
     @RegisterExtension
     static final Console CONSOLE = new Console();

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.it.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -15,6 +16,7 @@ import com.microsoft.playwright.options.AriaRole;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /** The nodes, and logins that end. */
+@Tag("browser")
 class ConsoleClusterIT {
     @RegisterExtension
     static final Console CONSOLE = new Console();

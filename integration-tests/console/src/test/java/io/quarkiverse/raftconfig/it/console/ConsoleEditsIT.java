@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +19,7 @@ import com.microsoft.playwright.options.BoundingBox;
 import io.quarkiverse.raftconfig.it.cluster.Reply;
 
 /** No edit destroys what others, or the same user, have done before. */
+@Tag("browser")
 class ConsoleEditsIT {
     @RegisterExtension
     static final Console CONSOLE = new Console();

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -17,6 +18,7 @@ import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /** The chosen application is the frame of every page, and the pages say what it uses. */
+@Tag("browser")
 class ConsoleFramesIT {
     @RegisterExtension
     static final SharedStore STORE = new SharedStore(1);

@@ -5,6 +5,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import java.util.function.Consumer;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -17,6 +18,7 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
  * The page repeats a read that has failed, or that a node has answered too early. The browser's clock stands still, so the
  * refresh that becomes due every nine seconds can't hide a missing repetition.
  */
+@Tag("browser")
 class ConsoleLostAnswersIT {
     @RegisterExtension
     static final SharedStore STORE = new SharedStore(1);

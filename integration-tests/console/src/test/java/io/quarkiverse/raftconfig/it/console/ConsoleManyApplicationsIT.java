@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -39,6 +40,7 @@ import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** The first page of a large store. The followers run in this process, each with its own connection. */
+@Tag("browser")
 class ConsoleManyApplicationsIT {
     private static final int APPLICATIONS = 200;
     private static final String MARKUP = "<img src=x class=injected>";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -11,6 +12,7 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.ParsedName.Segment;
 
 /** The console reads a name as the server does. */
+@Tag("browser")
 class ConsoleNamesIT {
     @RegisterExtension
     static final Console CONSOLE = new Console();

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.it.console;
 
 import java.nio.file.Path;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -11,6 +12,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 
 /** Makes the pictures of the documentation. They are saved in {@code console.pictures}. */
+@Tag("browser")
 class ConsolePicturesIT {
     @RegisterExtension
     static final Console CONSOLE = new Console();

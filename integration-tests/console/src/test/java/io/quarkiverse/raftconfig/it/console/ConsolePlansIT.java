@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.regex.Pattern;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +19,7 @@ import com.microsoft.playwright.options.AriaRole;
 import io.quarkiverse.raftconfig.it.cluster.Reply;
 
 /** Changes that begin later, or end by themselves. */
+@Tag("browser")
 class ConsolePlansIT {
     @RegisterExtension
     static final Console CONSOLE = new Console();

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -14,6 +15,7 @@ import com.microsoft.playwright.options.AriaRole;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /** Which value applies, if there are several: for profiles, and from other config sources. */
+@Tag("browser")
 class ConsoleProfilesIT {
     @RegisterExtension
     static final Console CONSOLE = new Console();

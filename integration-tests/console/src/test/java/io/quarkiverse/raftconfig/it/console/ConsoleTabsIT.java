@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -14,6 +15,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 
 /** Many tabs of one browser, which has six connections to a server for all of them. */
+@Tag("browser")
 class ConsoleTabsIT {
     private static final int TABS = 10;
 

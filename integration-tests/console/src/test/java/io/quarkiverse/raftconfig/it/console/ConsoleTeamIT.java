@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.it.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -10,6 +11,7 @@ import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /** A team runs its application from the first token to the end, without an administrator. */
+@Tag("browser")
 class ConsoleTeamIT {
     @RegisterExtension
     static final SharedStore STORE = new SharedStore(1);

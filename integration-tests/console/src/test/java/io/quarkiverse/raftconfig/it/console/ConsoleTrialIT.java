@@ -2,10 +2,12 @@ package io.quarkiverse.raftconfig.it.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Trying a value on running instances before it is saved. */
+@Tag("browser")
 class ConsoleTrialIT {
     @RegisterExtension
     static final Console CONSOLE = new Console();

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.it.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -11,6 +12,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 
 /** Several users of one browser, and users with rights for a part of the properties. */
+@Tag("browser")
 class ConsoleUsersIT {
     @RegisterExtension
     static final Console CONSOLE = new Console();

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -15,6 +16,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 
 /** What the page shows is what is there. */
+@Tag("browser")
 class ConsoleValuesIT {
     @RegisterExtension
     static final Console CONSOLE = new Console();

@@ -3,70 +3,35 @@ package io.quarkiverse.raftconfig.it.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
-
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserType;
-import com.microsoft.playwright.Playwright;
 
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.it.cluster.Reply;
 
-/** Three nodes and a browser for all test classes. */
+/** Three nodes for all test classes. */
 final class Nodes implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final String API = "/raft-config/v1/";
-    /** For the browser, another name of this machine. */
-    static final String OTHER_HOST = "shop.test";
-    /** Without most of these, Chromium calls servers of its makers. */
-    private static final List<String> OPTIONS = List.of("--disable-background-networking", "--disable-component-update",
-            "--disable-sync", "--no-first-run", "--host-resolver-rules=MAP " + OTHER_HOST + " 127.0.0.1");
     /** With these limits, a stall of a busy machine causes no election, and no application misses a check. */
     static final List<String> JVM = Stream.concat(Cluster.SMALL_JVM.stream(),
             Stream.of("-Draft-config.test.time-factor=3", "-Dquarkus.raft-config.election-timeout=5s")).toList();
 
     private final Cluster cluster;
-    private final Playwright playwright;
-    private final Browser browser;
 
-    private Nodes(Path chromium) {
+    Nodes() {
         cluster = Cluster.of(Path.of(System.getProperty("console.app")), Path.of(System.getProperty("console.directory")),
                 JVM, 3);
         cluster.start();
-        playwright = Playwright.create();
-        browser = launch(playwright, chromium);
-    }
-
-    static Nodes start() {
-        return new Nodes(chromium());
-    }
-
-    static Browser launch(Playwright playwright, Path chromium) {
-        return playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(chromium).setArgs(OPTIONS));
-    }
-
-    /** Fails if no browser is installed: Maven would not show why a whole class was skipped. */
-    static Path chromium() {
-        Optional<Path> chromium = Stream.of(System.getenv("PATH").split(":"))
-                .flatMap(it -> Stream.of(Path.of(it, "chromium"), Path.of(it, "google-chrome"))).filter(Files::isExecutable)
-                .findFirst();
-        return chromium.orElseThrow(() -> new IllegalStateException("Install Chromium (Debian: apt install chromium)"));
-    }
-
-    Browser browser() {
-        return browser;
     }
 
     /** Starts those that a test has killed. */
@@ -156,7 +121,6 @@ final class Nodes implements AutoCloseable {
 
     @Override
     public void close() {
-        playwright.close();
         cluster.close();
     }
 }

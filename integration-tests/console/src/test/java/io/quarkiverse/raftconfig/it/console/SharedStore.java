@@ -18,7 +18,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Playwright;
 
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -42,7 +41,6 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
     private final List<Replica> followers = new ArrayList<>();
     private final List<Visitor> visitors = new ArrayList<>();
     private @Nullable Cluster cluster;
-    private @Nullable Playwright playwright;
     private @Nullable Browser browser;
 
     /** @param size how many members it has */
@@ -58,7 +56,7 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        Path chromium = Nodes.chromium();
+        browser = Chromium.browser(context);
         cluster = Cluster.of(Path.of(System.getProperty("console.store")), directory, Nodes.JVM, size);
         for (Replica member : cluster.replicas()) {
             String port = String.valueOf(Ports.free());
@@ -80,8 +78,6 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
             });
         }
         cluster.start();
-        playwright = Playwright.create();
-        browser = Nodes.launch(playwright, chromium);
     }
 
     private Replica member() {
@@ -170,9 +166,6 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
         followers.forEach(Replica::close);
         if (cluster != null) {
             cluster.close();
-        }
-        if (playwright != null) {
-            playwright.close();
         }
     }
 }

@@ -26,7 +26,7 @@ public final class Fuzzer {
     private Fuzzer() {
     }
 
-    /** Takes the same system properties as the stage. With a file as its argument, it only checks that input. */
+    /** Takes the same system properties as {@code JazzerTest}. With a file as its argument, it only checks that input. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         for (Target target : chosen()) {
             if (arguments.length > 0) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import io.quarkiverse.raftconfig.sim.NewSeed;
 
-/** The long run, as a stage. */
+/** The long run, in the part {@code fuzz}. */
 @Tag("fuzz")
 class JazzerTest {
 

@@ -17,6 +17,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -34,6 +35,7 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /** People log in with the command and a browser, at a Keycloak that requires PKCE and accepts each refresh token once. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("keycloak")
 class CommandLoginIT {
     private static final Duration PATIENCE = Duration.ofMillis((long) Team.PATIENCE_MILLIS);
     private static final String AS_ADMIN = "RAFT_CONFIG_USER=admin RAFT_CONFIG_PASSWORD=of-admin ";

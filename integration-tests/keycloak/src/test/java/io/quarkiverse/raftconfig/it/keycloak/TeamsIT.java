@@ -24,6 +24,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -41,6 +42,7 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.it.cluster.Reply;
 
 /** After the ready-made store is installed, a new team needs no change of it, and no administrator. */
+@Tag("keycloak")
 class TeamsIT {
     private static final String SETTING = "quarkus.raft-config.";
     private static final Duration PATIENCE = Duration.ofMillis((long) Team.PATIENCE_MILLIS);

@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import io.quarkus.test.junit.QuarkusIntegrationTest;
 
 /** Each kind gets a new value in the native executable too. Only {@code -Dnative} runs this. */
 @QuarkusIntegrationTest
+@Tag("native")
 class PackagedIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

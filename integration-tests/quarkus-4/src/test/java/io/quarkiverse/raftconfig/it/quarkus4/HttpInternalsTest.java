@@ -17,7 +17,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 
-/** Quarkus REST is not published for Quarkus 4 everywhere yet, so this is Vert.x alone. */
+/** We could not resolve Quarkus REST for Quarkus 4, so this is Vert.x alone. */
 class HttpInternalsTest {
     private final Vertx vertx = Vertx.vertx();
 

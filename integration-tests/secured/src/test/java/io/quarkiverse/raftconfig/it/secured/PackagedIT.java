@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import io.quarkus.test.junit.TestProfile;
 @QuarkusIntegrationTest
 @TestProfile(Guarded.class)
 @WithTestResource(PackagedIT.Collector.class)
+@Tag("native")
 class PackagedIT {
     private static final Api API = new Api("/raft-config/v1", Version.HTTP_1_1);
     private static final Api ROOT = new Api("", Version.HTTP_1_1);

@@ -6,13 +6,13 @@ import java.net.http.HttpResponse;
 import java.util.List;
 
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
 /** A native executable says the same about each generated write as a JVM. */
-@EnabledIfSystemProperty(named = Started.EXECUTABLE, matches = ".+", disabledReason = "runs in the stage native")
+@Tag("native")
 class SameVerdictsIT {
 
     private record Verdict(int status, List<String> effects, JsonNode violations) {

@@ -52,7 +52,6 @@ import io.smallrye.config.validator.BeanValidationConfigValidator;
 @Tag("applications")
 class AcceptedWritesTest {
     private static final int SEEDS = Integer.getInteger("raft.writes.seeds", 3);
-    /** What the stage {@code applications} adds. */
     private static final int MORE_SEEDS = 7;
     private static final long FIRST = Long.getLong("raft.writes.first", 1);
     private static final int WRITES = 60;
@@ -134,7 +133,6 @@ class AcceptedWritesTest {
     }
 
     @Test
-    @Tag("applications")
     void alsoWithMoreSeeds() {
         writeRandomly(FIRST + SEEDS, MORE_SEEDS);
     }

@@ -32,7 +32,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.WebhookReceiver;
 
 /**
  * The ready-made store sends webhooks through a real proxy with a login, to receivers with private certificate authorities. The
- * stage {@code native} runs this with its executable.
+ * part {@code native} runs this with its executable.
  */
 @Tag("processes")
 class WebhookProxyIT {

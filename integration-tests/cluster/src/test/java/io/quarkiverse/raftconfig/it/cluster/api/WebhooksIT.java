@@ -33,12 +33,12 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.WebhookReceiver;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.WebhookReceiver.Received;
 import io.restassured.path.json.JsonPath;
 
-/** The ready-made store sends webhooks over HTTP. The stage {@code long} sends 1,000 events, and kills the leader ten times. */
+/** The ready-made store sends webhooks over HTTP. The part {@code long} sends 1,000 events, and kills the leader ten times. */
 @Tag("processes")
 @Tag("long")
 class WebhooksIT {
 
-    private static final int KILLS = Boolean.getBoolean("cluster.long") ? 10 : 1;
+    private static final int KILLS = Integer.getInteger("cluster.webhook-kills", 1);
     private static final int EVENTS_PER_KILL = 100;
     private static final String PAGE = "how-to/webhooks.md";
     private static final String[] AS_ADMIN = { "Authorization",

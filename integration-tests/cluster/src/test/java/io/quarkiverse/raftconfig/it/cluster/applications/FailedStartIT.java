@@ -112,7 +112,7 @@ class FailedStartIT {
     void aStricterVersionWaitsForItsValues() throws IOException {
         // given a follower, and a next version that requires another part of each fee
         Path next = Path.of(ThreeReplicas.required("cluster.next-version"));
-        assumeTrue(Files.exists(next), "the profile thorough builds the next version");
+        assumeTrue(Files.exists(next), "Package the next version of the shop with -Pstages.");
         Replica first = cluster.replicas().get(2);
         Replica follower = followers.make("follower");
         start(List.of(follower));

@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.it.cluster.network.RelayedReplicas;
 
 /**
  * Faults strike three replicas, one of which has a clock that is an hour ahead, and then an hour behind. After each round, what
- * users were promised is checked. Run by the profile {@code soak}.
+ * users were promised is checked.
  */
 @ExtendWith(RelayedReplicas.class)
 @Tag("soak")

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,26 +44,6 @@ class StoreUnderLoadIT {
     @AfterAll
     static void stop() {
         CLUSTER.close();
-    }
-
-    @Test
-    void aMemberWarmsUpBeforeItIsReadyAndLeavesNoTrace() throws IOException {
-        // given a member that has stopped
-        Replica member = CLUSTER.replicas().get(2);
-        long revision = revision();
-        member.stop();
-        Files.delete(member.log());
-
-        // when it starts again, then it is ready only after its warm-up
-        member.start();
-        member.awaitReady(Cluster.START_TIMEOUT);
-        assertThat(member.log()).content().containsPattern("RAFTCFG05481|RAFTCFG05482.*has passed");
-
-        // and neither its metrics nor the history nor the audit log have anything of that
-        assertThat(member.get("/q/metrics").body()).contains("raft_config_leader_known")
-                .doesNotContain("method=\"PUT\"", "raft_config_reads_seconds", "raft_config_writes_seconds");
-        assertThat(revision()).isEqualTo(revision);
-        assertThat(member.log()).content().doesNotContain("RAFTCFG053", " ERROR ");
     }
 
     @Test

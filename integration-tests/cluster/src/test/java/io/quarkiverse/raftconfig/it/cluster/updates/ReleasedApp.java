@@ -1,25 +1,30 @@
 package io.quarkiverse.raftconfig.it.cluster.updates;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
- * The application as the released version builds it, from this repository's history. It is built once and kept below
- * {@code target}.
+ * The application as the released version builds it, from this repository's history. It is built once, and kept in
+ * {@code released.directory}.
  */
 final class ReleasedApp {
     private static final Path REPOSITORY = Path.of("..", "..").toAbsolutePath().normalize();
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
     /** {@code package} installs nothing: the modules of the released version find each other in the reactor. */
     private static final List<String> BUILD = List.of("./mvnw", "-B", "package", "-pl", "integration-tests/app", "-am",
-            "-Dmaven.test.skip", "-DskipExtensionValidation", "-Dformatter.skip", "-Dimpsort.skip");
+            "-Dquickly", "-Dmaven.test.skip", "-DskipExtensionValidation", "-Dformatter.skip", "-Dimpsort.skip");
 
     private final String commit;
     private final Path directory;
@@ -36,7 +41,9 @@ final class ReleasedApp {
         String commit = ThreeReplicas.required("released.commit");
         Path directory = Path.of(ThreeReplicas.required("released.directory"), commit).toAbsolutePath();
         Path app = directory.resolve("quarkus-app");
-        try {
+        try (FileChannel lock = FileChannel.open(Files.createDirectories(directory).resolve("lock"), CREATE, WRITE)) {
+            // Another JVM of the tests may be building it.
+            var unused = lock.lock();
             if (!Files.exists(app)) {
                 new ReleasedApp(commit, directory).build(app);
             }
@@ -48,7 +55,8 @@ final class ReleasedApp {
 
     private void build(Path app) throws IOException {
         Path source = directory.resolve("source");
-        Path archive = directory.resolve("source.tar");
+        Path archive = source.resolve("source.tar");
+        Cluster.delete(source);
         Files.createDirectories(source);
         Files.deleteIfExists(log);
         if (!run(REPOSITORY, List.of("git", "archive", "--output=" + archive, commit))) {
@@ -62,6 +70,7 @@ final class ReleasedApp {
         }
         // Only a complete build gets the name under which the next run looks for it.
         Files.move(source.resolve("integration-tests/app/target/quarkus-app"), app);
+        Cluster.delete(source);
     }
 
     /** @return whether it succeeded */
@@ -70,6 +79,8 @@ final class ReleasedApp {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         // As in .mvn/jvm.config, which the released versions don't have in this form.
         builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        // The options of this run must not get into a build that later runs use.
+        builder.environment().remove("MAVEN_ARGS");
         Process process = builder.start();
         try {
             return process.waitFor(BUILD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS) && process.exitValue() == 0;

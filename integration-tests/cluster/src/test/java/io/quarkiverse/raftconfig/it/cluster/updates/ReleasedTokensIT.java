@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 /**
  * A rolling update from a version that has only the shared token, such as da901edd, in the order that
  * {@code docs/how-to/upgrades.md}
- * recommends. Run by the profile {@code released}.
+ * recommends.
  *
  * <pre>
  * a ← billing (released)

@@ -39,7 +39,7 @@ import io.restassured.http.ContentType;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 
-/** Replicas of the released version and of this one in the same cluster. Run by the profile {@code released}. */
+/** Replicas of the released version and of this one in the same cluster. */
 @ExtendWith(FleetOfTest.class)
 @Tag("all-updates")
 class ReleasedVersionIT {

@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig;
+package io.quarkiverse.raftconfig.it.stages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow") // Needs bash, and the default build may need only a JDK.
 @EnabledOnOs({ OS.LINUX, OS.MAC })
 class CiScriptsTest {
-    private static final Path CI = Path.of("../.ci").toAbsolutePath().normalize();
+    private static final Path CI = Path.of("../../.ci").toAbsolutePath().normalize();
 
     @TempDir
     Path directory;
@@ -44,12 +44,12 @@ class CiScriptsTest {
                 echo "echo of the package" > "$5/bin/openssl"
                 chmod +x "$5"/bin/*""");
 
-        // when a stage needs both versions, then it gets them
-        assertThat(stage("need helm helm3; helm version; helm3 version; openssl"))
+        // when a part needs both versions, then it gets them
+        assertThat(part("need helm helm3; helm version; helm3 version; openssl"))
                 .endsWith("v4.20.1\nv3.20.1\nof the machine\nexit code 0");
 
-        // and the next stage installs nothing
-        assertThat(stage("need helm helm3")).isEqualTo("exit code 0");
+        // and the next part installs nothing
+        assertThat(part("need helm helm3")).isEqualTo("exit code 0");
     }
 
     @ParameterizedTest
@@ -62,12 +62,12 @@ class CiScriptsTest {
             shellcheck | version: 0.8.0                    | 0.11.0       | shellcheck (0.9 or later)
             actionlint | (devel)                           | 1.7.12       | actionlint (1.7 or later)
             """)
-    void aStageNamesTheVersionThatItCannotInstall(String name, String wrong, String right, String needed) throws IOException {
+    void aPartNamesTheVersionThatItCannotInstall(String name, String wrong, String right, String needed) throws IOException {
         program(name, "echo '" + wrong + "'");
-        assertThat(stage("need " + name)).contains("could not be installed: " + needed + ".").endsWith("exit code 1");
+        assertThat(part("need " + name)).contains("could not be installed: " + needed + ".").endsWith("exit code 1");
 
         program(name, "echo '" + right + "'");
-        assertThat(stage("need " + name)).isEqualTo("exit code 0");
+        assertThat(part("need " + name)).isEqualTo("exit code 0");
     }
 
     @ParameterizedTest
@@ -88,12 +88,19 @@ class CiScriptsTest {
                 ".ci/check-version", "  build:", "needs: version", "  publish:", "needs: build");
     }
 
+    @Test
+    void aStageStandsForItsPartsAndNoPartRunsTwice() throws IOException {
+        assertThat(run("\"$0/run\" --list")).isEqualTo("verify\nstatic\nslow\nprocesses\nbrowser\nupdate\nexit code 0");
+        assertThat(run("\"$0/run\" --list long faults")).isEqualTo("long\nsoak\nall-updates\nexit code 0");
+        assertThat(run("\"$0/run\" --list nightly")).contains("no stage or part 'nightly'", "faults:").endsWith("exit code 2");
+    }
+
     private void program(String name, String script) throws IOException {
         Path file = Files.createDirectories(directory.resolve("bin")).resolve(name);
         assertThat(Files.writeString(file, "#!/bin/sh\n" + script + "\n").toFile().setExecutable(true)).isTrue();
     }
 
-    private String stage(String commands) throws IOException {
+    private String part(String commands) throws IOException {
         return run("source \"$0/programs\"; " + commands);
     }
 

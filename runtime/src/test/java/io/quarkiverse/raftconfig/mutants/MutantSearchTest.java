@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * only a test has to catch.
  */
 @EnabledIfSystemProperty(named = "raft.mutants.seeds", matches = "\\d+", disabledReason = "runs by hand, with -Draft.mutants.seeds=COUNT")
-class MutantSearch {
+class MutantSearchTest {
     private static final int SEEDS = Integer.getInteger("raft.mutants.seeds", 0);
     private static final @Nullable String NUMBERS = System.getProperty("raft.mutants");
 
