@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import org.jboss.jandex.AnnotationTransformation;
 import org.jboss.jandex.DotName;
 
 import io.quarkiverse.raftconfig.OnPrefix;
@@ -25,16 +24,12 @@ import io.quarkiverse.raftconfig.runtime.RaftConfigBuilder;
 import io.quarkiverse.raftconfig.runtime.RaftConfigProducers;
 import io.quarkiverse.raftconfig.runtime.RaftConfigRecorder;
 import io.quarkiverse.raftconfig.runtime.RaftConfigSourceFactory;
-import io.quarkiverse.raftconfig.runtime.WithoutReplicatedValues;
-import io.quarkiverse.raftconfig.runtime.WithoutReplicatedValuesInterceptor;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
-import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.QualifierRegistrarBuildItem;
 import io.quarkus.arc.deployment.UnremovableBeanBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.DotNames;
-import io.quarkus.arc.runtime.ConfigStaticInitValues;
 import io.quarkus.bootstrap.classloading.QuarkusClassLoader;
 import io.quarkus.deployment.Capabilities;
 import io.quarkus.deployment.Capability;
@@ -141,20 +136,6 @@ public final class RaftConfigProcessor {
     @BuildStep
     UnremovableBeanBuildItem callers() {
         return UnremovableBeanBuildItem.beanTypes(CurrentIdentityAssociation.class);
-    }
-
-    /**
-     * Some values are injected before the node runs, for instance into filters of Quarkus REST. At the start Quarkus compares
-     * them with the configuration, and fails if they differ. Without this step, one replicated value could prevent the start of
-     * all replicas. A {@code Supplier} returns the replicated value there.
-     */
-    @BuildStep
-    void earlyValues(BuildProducer<AdditionalBeanBuildItem> beans,
-            BuildProducer<AnnotationsTransformerBuildItem> transformers) {
-        beans.produce(AdditionalBeanBuildItem.builder()
-                .addBeanClasses(WithoutReplicatedValues.class, WithoutReplicatedValuesInterceptor.class).build());
-        transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
-                .whenMethod(ConfigStaticInitValues.class, "onStart").transform(it -> it.add(WithoutReplicatedValues.class))));
     }
 
     /** Registers the qualifiers of observers, because ArC only finds those that the application's own beans use. */

@@ -153,7 +153,7 @@ class ArchitectureTest {
                         "runtime.source", "runtime.schema", "runtime.uses"));
         arrows.put(".runtime.platform",
                 List.of(ROOT, ours("properties.name"), ours("runtime.schema"), ours("runtime.source"), ours("runtime.live"),
-                        ours("cluster.ports"), ours("properties.state"),
+                        ours("runtime.settings"), ours("cluster.ports"), ours("properties.state"),
                         ours("cluster.trial"), "javax.sql", MUTINY, "io.quarkus.cache..",
                         SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                         "org.eclipse.microprofile.rest.client..", "org.eclipse.microprofile.faulttolerance..", "io.quarkus.arc",

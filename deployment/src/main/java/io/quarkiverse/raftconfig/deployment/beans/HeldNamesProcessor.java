@@ -42,12 +42,11 @@ import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.builditem.ConfigClassBuildItem;
-import io.smallrye.config.inject.ConfigProducer;
 
 /** Finds out which places keep values that the setting {@code live} has made live, and holds them with {@code live=safe}. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 public final class HeldNamesProcessor {
-    private static final DotName CONFIG_PROPERTY = DotName.createSimple(ConfigProperty.class);
+    static final DotName CONFIG_PROPERTY = DotName.createSimple(ConfigProperty.class);
     /** After the scopes are final. */
     private static final int PRIORITY = ConfigScopeProcessor.LAST - 1;
 
@@ -124,19 +123,6 @@ public final class HeldNamesProcessor {
         return AnnotationInstance.builder(MayKeepValues.class)
                 .add("place", MappingCallFinder.place(declaration))
                 .add("dependent", !isShared).buildWithTarget(declaration);
-    }
-
-    @BuildStep
-    void injectionByProducers(RaftConfigBuildTimeConfig config, BuildProducer<AdditionalBeanBuildItem> beans,
-            BuildProducer<AnnotationsTransformerBuildItem> transformers) {
-        if (config.holdsNames()) {
-            beans.produce(
-                    new AdditionalBeanBuildItem(HeldValueInjection.OfHeldValues.class, HeldValueInjection.OfProducers.class));
-            transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
-                    .whenMethod(it -> it.declaringClass().name().equals(DotName.createSimple(ConfigProducer.class))
-                            && it.hasDeclaredAnnotation(CONFIG_PROPERTY))
-                    .transform(it -> it.add(HeldValueInjection.OfHeldValues.class))));
-        }
     }
 
     @BuildStep

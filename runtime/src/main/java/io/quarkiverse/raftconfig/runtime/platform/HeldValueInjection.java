@@ -19,12 +19,14 @@ import jakarta.interceptor.InterceptorBinding;
 import jakarta.interceptor.InvocationContext;
 
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.ConfigValue;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.BeanCreator;
 import io.quarkus.arc.SyntheticCreationalContext;
 import io.smallrye.config.SmallRyeConfig;
@@ -48,11 +50,20 @@ public final class HeldValueInjection {
     @Interceptor
     @Priority(Interceptor.Priority.PLATFORM_AFTER)
     public static class OfProducers {
+        /** Dev mode has this interceptor with any settings. */
+        private final boolean isNeeded;
+
+        OfProducers() {
+            RaftConfigBuildTimeConfig settings = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class)
+                    .getConfigMapping(RaftConfigBuildTimeConfig.class);
+            isNeeded = settings.enabled() && settings.holdsNames();
+        }
+
         @AroundInvoke
         @Nullable
         Object inject(InvocationContext producer) throws Exception {
             InjectionPoint point = (InjectionPoint) producer.getParameters()[0];
-            SmallRyeConfig held = heldConfig(point);
+            SmallRyeConfig held = isNeeded ? heldConfig(point) : null;
             if (held == null) {
                 return producer.proceed();
             }
