@@ -142,6 +142,11 @@ public record TimeLimits(int factor) {
         return 10_000 * factor;
     }
 
+    /** For the beans to use a write whose caller only prefers to wait for them. */
+    public Duration preferredAwait() {
+        return Duration.ofSeconds(2L * factor);
+    }
+
     /** For a start to get the current values: as long as the process has taken so far. */
     public long currentValuesMillis(long uptimeMillis) {
         return uptimeMillis * factor;

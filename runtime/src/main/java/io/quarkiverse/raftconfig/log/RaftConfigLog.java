@@ -399,6 +399,11 @@ public interface RaftConfigLog extends BasicLogger {
     void otherPortListed(String nodeId, int port, String listed);
 
     @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 1228, value = "Node %s has reached no leader, so the application starts with its last known values, of "
+            + "revision %d. It gets later changes when there is a leader. Those that are not live then need another restart.")
+    void startsWithoutCurrentValues(String nodeId, long revision);
+
+    @LogMessage(level = Logger.Level.WARN)
     @Message(id = 3201, value = "Node %s communicates with its peers without TLS "
             + "(quarkus.raft-config.peer.insecure=true): anyone who reaches port %d can write every property. Set "
             + "quarkus.raft-config.peer.secret, or allow only the other nodes to reach that port.")
@@ -459,6 +464,11 @@ public interface RaftConfigLog extends BasicLogger {
             + "read and change all properties and members, because the application was built with "
             + "quarkus.raft-config.rest.security=none. Set it to required, or remove the rights.")
     void rightsWithoutSecurity();
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5209, value = "The HTTP API and the console are closed, because they have no login. To open them for the user "
+            + "admin, set a password in the environment variable QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD.")
+    void apiWithoutLogin();
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5204, value = "The application could not check the credentials of a request to the HTTP API, so the request failed "

@@ -102,7 +102,7 @@ final class NodeStart {
     }
 
     private EmbeddedNode startMember() {
-        if (MapDbAvailability.IS_MISSING) {
+        if (MapDbAvailability.IS_MISSING && !settings.hasPrivateStore()) {
             throw wrong("follow", MapDbAvailability.HOW_TO_ADD + ", or set " + key("follow") + " to follow a store.");
         }
         DataDirectory directory = DataDirectory.of(settings.dataDir());
@@ -143,9 +143,8 @@ final class NodeStart {
         } else if (settings.mapping().members().isPresent()) {
             advice += " To use " + key("members") + ", set " + key("node-id") + ".";
         }
-        RaftConfigLog.LOG.privateStore(
-                (isDevMode ? "dev mode" : "tests") + (directory.temporary() ? "" : ", in " + directory.path()),
-                state.table().properties().size(), advice);
+        String place = directory.temporary() ? "" : ", in " + (MapDbAvailability.IS_MISSING ? "memory" : directory.path());
+        RaftConfigLog.LOG.privateStore((isDevMode ? "dev mode" : "tests") + place, state.table().properties().size(), advice);
     }
 
     private EmbeddedNode startFollower() {
@@ -209,6 +208,7 @@ final class NodeStart {
         if (staysAlone(name)) {
             settings = settings.withoutMembers();
         }
+        settings = settings.withPeerPortOf(name);
         if (isBlank && settings.launchMode() == LaunchMode.NORMAL) {
             RaftConfigLog.LOG.beginsBlank(name.value(), directory.path().toString());
         }
@@ -246,6 +246,9 @@ final class NodeStart {
     }
 
     private RaftStore openStore(DataDirectory directory, NodeThreads threads) {
+        if (MapDbAvailability.IS_MISSING) {
+            return PrivateStoreInMemory.open(settings.launchMode(), this::nameOfBlank);
+        }
         try {
             return MapDbRaftStore.open(directory.path(), settings.nodeId(), this::nameOfBlank, threads.executors().files());
         } catch (IllegalStateException e) {
@@ -335,7 +338,7 @@ final class NodeStart {
     private void warnOfPlainText(MemberStatus status) {
         boolean hasPeers = settings.members().size() > 1 || !settings.join().isEmpty() || !status.peers().isEmpty();
         if (settings.launchMode() == LaunchMode.NORMAL && hasPeers && settings.tls().plainText()) {
-            int port = settings.mapping().peer().port();
+            int port = settings.peerPort();
             if (settings.tls().hasCredentials()) {
                 RaftConfigLog.LOG.moveToTlsNotFinished(name(status), port);
             } else {
@@ -345,7 +348,7 @@ final class NodeStart {
     }
 
     private void warnOfOtherPort(NodeId self) {
-        int port = settings.mapping().peer().port();
+        int port = settings.peerPort();
         String listed = settings.members().get(self);
         if (listed != null && !listed.endsWith(":" + port)) {
             RaftConfigLog.LOG.otherPortListed(self.value(), port, listed);
@@ -372,6 +375,8 @@ final class NodeStart {
             awaitCurrentValues(node, "the last start of the application failed");
         } else if (StartupValues.revision(values) > node.node().state().revision()) {
             awaitCurrentValues(node, key("startup.values") + " is a later revision than it has");
+        } else if (settings.mapping().startup().mode() == Mode.PREFER_CURRENT) {
+            awaitCurrentValues(node, key("startup.mode") + " is prefer-current");
         }
         node.applicationBegins(last);
     }
@@ -392,18 +397,21 @@ final class NodeStart {
     }
 
     /**
-     * A value may have prevented the last start, and may have been corrected on other nodes since. So this start waits until
-     * the node has every write that was acknowledged before. Then it goes on in any case: there may be no majority, and the
-     * cause may have been another one.
+     * Waits until the node has every write that was acknowledged before, such as the correction of a value that has prevented
+     * the last start. After a few seconds the start goes on in any case, because there may be no majority.
      */
     private void awaitCurrentValues(EmbeddedNode node, String why) {
         // With little CPU, the first connections may take longer than five seconds, at each start.
         long slowMillis = Math.min(node.node().limits().currentValuesMillis(ManagementFactory.getRuntimeMXBean().getUptime()),
                 settings.mapping().startup().timeout().toMillis());
         long millis = Math.max(CURRENT_MILLIS, slowMillis);
-        CompletionStage<Void> current = node.node().readLinearizable(millis).handle((state, failure) -> null);
-        awaitOrStop(node, current.toCompletableFuture().copy().completeOnTimeout(null, millis, TimeUnit.MILLISECONDS),
-                "the current values, for at most " + millis + " ms, because " + why, Long.MAX_VALUE);
+        CompletableFuture<Boolean> isCurrent = node.node().readLinearizable(millis).handle((state, failure) -> failure == null)
+                .toCompletableFuture().completeOnTimeout(false, millis, TimeUnit.MILLISECONDS);
+        awaitOrStop(node, isCurrent.thenApply(it -> null), "the current values, for at most " + millis + " ms, because " + why,
+                Long.MAX_VALUE);
+        if (!isCurrent.join()) {
+            RaftConfigLog.LOG.startsWithoutCurrentValues(node.id(), node.node().state().revision());
+        }
     }
 
     /** @param what describes {@code stage}, for messages; a node without a state reports its own reason instead */

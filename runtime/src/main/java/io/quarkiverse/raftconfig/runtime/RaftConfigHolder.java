@@ -79,6 +79,10 @@ public final class RaftConfigHolder {
         return running().settings().application();
     }
 
+    public static Optional<String> adminPassword() {
+        return running().settings().adminPassword();
+    }
+
     public static Optional<String> storeName() {
         return running().settings().mapping().storeName();
     }

@@ -42,11 +42,11 @@ final class SettingWarnings {
         List<String> causes = new ArrayList<>();
         if (node.node().isFollower()) {
             unknownSettings.forEach(setting -> causes.add("it ignores the unknown setting " + setting));
-            similarName().ifPresent(causes::add);
         } else if (node.settings().application().isPresent() && isAloneByDefault()) {
             // A name is for a store that several applications share.
             causes.add("it has the name " + application + ", but " + followsNobody());
         }
+        similarName().ifPresent(causes::add);
         causes.stream().filter(logged::add).forEach(cause -> RaftConfigLog.LOG.mayMissValues(node.id(), cause));
         if (!node.node().isFollower()) {
             // NodeStart has already logged these. The text names the member, because the list merges all instances.

@@ -5,7 +5,8 @@ public final class MapDbAvailability {
     /** A constant for the build of a native executable, which then leaves out the code that needs MapDB. */
     public static final boolean IS_MISSING = isMissing();
     public static final String HOW_TO_ADD = "This application was built without MapDB (org.mapdb:mapdb), which a member needs for "
-            + "its data directory. Build it without quarkus.class-loading.removed-artifacts or the exclusion of MapDB";
+            + "its data directory. Build it with quarkus-raft-config-embedded instead of "
+            + "quarkus-raft-config-client, and without quarkus.class-loading.removed-artifacts or an exclusion of MapDB";
 
     private MapDbAvailability() {
     }

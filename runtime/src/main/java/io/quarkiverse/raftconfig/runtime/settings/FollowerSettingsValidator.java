@@ -25,8 +25,8 @@ record FollowerSettingsValidator(RaftConfigSettings settings, PeerTls tls, List<
     /** @param isBlank whether {@code follow} is there, but empty */
     void check(boolean isBlank) {
         if (isBlank) {
-            problem("follow", "is empty, or refers to an environment variable that is not set. Set it, because without it this "
-                    + "node would be a cluster of its own");
+            problem("follow", "is empty, or refers to an environment variable that is not set. Set it to the address of the "
+                    + "store, because without it this node would be a cluster of its own");
         }
         if (settings.follow().isPresent()) {
             checkFollower(ValidatedSettings.follow(settings));

@@ -98,8 +98,8 @@ public interface RaftConfigBuildTimeConfig {
         String path();
 
         /**
-         * Who may use the HTTP API. `required`: authenticated callers with a role of `quarkus.raft-config.rights`; the
-         * application needs a security extension, such as `quarkus-oidc`. `none`: anyone who reaches the port may read and
+         * Who may use the HTTP API. `required`: the user of `admin-password`, and those users of the application's own
+         * login who have a role of `quarkus.raft-config.rights`. `none`: anyone who reaches the port may read and
          * change every property.
          */
         @ConfigDocDefault("required; none in local dev mode and tests")

@@ -158,6 +158,14 @@ public interface RaftConfigSettings {
     /** Which properties are protected, secret, or must be tried first. */
     Names names();
 
+    /**
+     * The password of the user `admin`, who may do everything in the HTTP API and the console. It opens nothing else in the
+     * application, and works beside the application's own login. Set the same password on all members, from a Kubernetes Secret
+     * or an environment variable. Quarkus reads `$$` in it as `$`, and `${` as the start of a variable.
+     */
+    @ConfigDocDefault("none: only the logins of the application")
+    Optional<String> adminPassword();
+
     /** The roles that may use the HTTP API. Applies with `rest.security=required`. */
     Rights rights();
 
@@ -268,6 +276,13 @@ public interface RaftConfigSettings {
         int port();
 
         /**
+         * Whether the node listens on the port of its own entry in `members`, unless `peer.port` is set. With `false`, the
+         * entry may name another port that is forwarded to the node.
+         */
+        @WithDefault("false")
+        boolean portFromMembers();
+
+        /**
          * The address, as `host:port`, at which the other nodes can reach this one. It is used with `join`. Set it if the other
          * nodes can't resolve the name of this machine.
          */
@@ -323,7 +338,9 @@ public interface RaftConfigSettings {
     interface Startup {
         /**
          * What the start of the application waits for. `last-known`: a node with data starts at once with its last known
-         * values; a node without data waits until it gets them. `caught-up`: every node waits until it has the current values
+         * values; a node without data waits until it gets them. `prefer-current`: as `last-known`, but the node first
+         * waits up to five seconds for the current values, or longer if the process itself starts slowly. `caught-up`: every
+         * node waits until it has the current values
          * from the leader. `best-effort`: for followers, jobs and commands. As `last-known`, but after `startup.timeout` the
          * application starts with its deployed values, and gets the replicated ones when it reaches a member. Such a node is
          * never a member: without `follow`, it only has the deployed values.
@@ -349,7 +366,9 @@ public interface RaftConfigSettings {
             /** The current values. */
             CAUGHT_UP,
             /** The last known values, or else the deployed ones. */
-            BEST_EFFORT
+            BEST_EFFORT,
+            /** The current values, or else the last known ones. */
+            PREFER_CURRENT
         }
     }
 

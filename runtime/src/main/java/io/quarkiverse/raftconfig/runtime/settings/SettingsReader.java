@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.runtime.settings;
 import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
 
 import java.math.BigInteger;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -195,7 +196,7 @@ public final class SettingsReader {
         checkJoining(settings);
         if (!ValidatedSettings.isOnItsOwn(launchMode, settings)) {
             new FollowerSettingsValidator(settings, tls, context.getProfiles(), this::problem)
-                    .check(!launchMode.isDevOrTest() && isBlank("follow"));
+                    .check(lacksFollow(settings));
         }
         if (ValidatedSettings.followsInDevMode(launchMode, settings) && settings.follow().isEmpty()) {
             problem("follow-in-dev-mode", "is true, but " + key("follow") + " has no value in dev mode. Set the address of the "
@@ -209,22 +210,65 @@ public final class SettingsReader {
         checkApplicationGlobs("names.application-approval", settings.names().applicationApproval().orElse(List.of()));
         checkSecrets(settings.secrets());
         settings.trials().acceptable().ifPresent(this::checkObjections);
+        if (!launchMode.isDevOrTest() && isUnresolved("admin-password")) {
+            problem("admin-password", "refers to a property or environment variable that is not set. Set it. If the password "
+                    + "itself has ${ in it, write $${ there");
+        }
+        MissingVariables missing = new MissingVariables(settings, members.keySet());
+        if (lacksFollow(settings)) {
+            missing.addThoseOfFollower();
+        } else if (!launchMode.isDevOrTest() && isNewMember(settings)) {
+            checkNewMember(settings, members.keySet(), configured, missing);
+        }
         if (!problems.isEmpty()) {
             throw new ConfigurationException("The settings of quarkus.raft-config can't be used:\n  - "
-                    + String.join("\n  - ", problems.values()), new TreeSet<>(problems.keySet()));
+                    + String.join("\n  - ", problems.values()) + missing.commands(), new TreeSet<>(problems.keySet()));
         }
-        return new ValidatedSettings(launchMode, nodeId, members, pods, tls, dataDir(settings), readiness(settings, tls),
-                settings, seen,
-                configured, TimeLimits.ofThisProcess());
+        Integer peerPort = settings.peer().portFromMembers() && !isSet("peer.port") ? null : settings.peer().port();
+        return new ValidatedSettings(launchMode, nodeId, members, pods, peerPort, tls, dataDir(settings),
+                readiness(settings, tls), settings, seen, configured, TimeLimits.ofThisProcess());
+    }
+
+    private boolean lacksFollow(RaftConfigSettings settings) {
+        return !launchMode.isDevOrTest() && settings.follow().isEmpty() && isBlank("follow");
+    }
+
+    /** Whether this is a member whose data directory is missing or empty. */
+    private boolean isNewMember(RaftConfigSettings settings) {
+        Path directory = dataDir(settings);
+        if (directory == null || ValidatedSettings.isFollower(launchMode, settings)) {
+            return false;
+        }
+        String[] files = directory.toFile().list();
+        return files == null ? Files.notExists(directory) : files.length == 0;
+    }
+
+    /** {@code NodeStart} would find these problems too, but only at the next start. */
+    private void checkNewMember(RaftConfigSettings settings, Set<NodeId> members, ConfiguredSettingNames configured,
+            MissingVariables missing) {
+        boolean isNamed = settings.nodeId().isPresent()
+                || members.stream().anyMatch(it -> it.value().equals(System.getenv("HOSTNAME")));
+        if (!isNamed && !members.isEmpty() && settings.join().isEmpty() && settings.discovery().service().isEmpty()) {
+            problem("node-id", "is not set, so this node does not know which of " + key("members") + " it is");
+            missing.addName();
+        }
+        if (!problems.isEmpty()) {
+            configured.unknown().forEach(it -> problems.put(it, "There is no such setting: " + it + "."));
+            missing.addSecrets(problems.containsKey(key("peer.secret")), "true".equals(value(context, key("rest.enabled"))));
+        }
     }
 
     private Readiness readiness(RaftConfigSettings settings, PeerTls tls) {
-        ConfigValue given = context.getValue(key("health.readiness"));
         Readiness readiness = settings.health().readiness();
-        boolean isDefault = readiness == Readiness.LEADER
-                && (given == null || given.getValue() == null || given.getConfigSourceOrdinal() == Integer.MIN_VALUE);
+        boolean isDefault = readiness == Readiness.LEADER && !isSet("health.readiness");
         boolean hasName = settings.application().isPresent() || tls.applicationToken() != null;
         return isDefault && hasName ? Readiness.ONCE : readiness;
+    }
+
+    /** False for the default of the mapping. */
+    private boolean isSet(String name) {
+        ConfigValue given = context.getValue(key(name));
+        return given != null && given.getValue() != null && given.getConfigSourceOrdinal() != Integer.MIN_VALUE;
     }
 
     private void checkApplication(RaftConfigSettings settings) {

@@ -47,6 +47,7 @@ import io.quarkus.runtime.configuration.MemorySize;
  * @param nodeId null if it is not set
  * @param members the {@code host:port} of each node that founds the cluster; empty for a cluster of one
  * @param pods null without {@code discovery.service}
+ * @param ownPeerPort null if it is that of the node's entry in {@code members}, until {@link #withPeerPortOf}
  * @param tls how the nodes secure their connections
  * @param dataDir null for a temporary directory, the default of test mode; on a follower, null for none
  * @param readiness {@code health.readiness}, whose default depends on {@code application}
@@ -56,16 +57,28 @@ import io.quarkus.runtime.configuration.MemorySize;
  * @param timeLimits those of production, unless a test has stretched them
  */
 public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap<NodeId, String> members,
-        @Nullable StatefulSetPods pods, PeerTls tls, @Nullable Path dataDir, Readiness readiness,
+        @Nullable StatefulSetPods pods, @Nullable Integer ownPeerPort, PeerTls tls, @Nullable Path dataDir, Readiness readiness,
         RaftConfigSettings mapping, Map<String, String> initial, ConfiguredSettingNames configured, TimeLimits timeLimits) {
     public ValidatedSettings {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
     }
 
     public ValidatedSettings withoutMembers() {
-        return new ValidatedSettings(launchMode, nodeId, Collections.emptySortedMap(), null, tls, dataDir, readiness, mapping,
-                initial,
-                configured, timeLimits);
+        return new ValidatedSettings(launchMode, nodeId, Collections.emptySortedMap(), null, ownPeerPort, tls, dataDir,
+                readiness,
+                mapping, initial, configured, timeLimits);
+    }
+
+    /** @param self the name of this node, which may come from its data directory */
+    public ValidatedSettings withPeerPortOf(NodeId self) {
+        String listed = members.get(self);
+        return ownPeerPort != null || listed == null ? this
+                : new ValidatedSettings(launchMode, nodeId, members, pods, HostAndPort.parse(listed).port(), tls, dataDir,
+                        readiness, mapping, initial, configured, timeLimits);
+    }
+
+    public int peerPort() {
+        return ownPeerPort == null ? mapping.peer().port() : ownPeerPort;
     }
 
     public NameRules nameRules(DeclaredNames declared) {
@@ -106,6 +119,11 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
     /** The profiles whose stored properties the application reads, if these are {@code active}. The first one wins. */
     public List<String> profiles(List<String> active) {
         return Stream.concat(application().stream(), active.stream()).distinct().toList();
+    }
+
+    /** Without white space at its ends, because a mounted file often ends with a line break. */
+    public Optional<String> adminPassword() {
+        return mapping.adminPassword().map(String::strip).filter(it -> !it.isEmpty());
     }
 
     public Keyring keyring() {
@@ -211,7 +229,7 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
         try {
             boolean any = InetAddress.getByName(peer.host()).isAnyLocalAddress();
             String host = any ? InetAddress.getLocalHost().getHostName() : peer.host();
-            String address = new HostAndPort(host, peer.port()).toString();
+            String address = new HostAndPort(host, peerPort()).toString();
             return HostAndPort.isValid(address) ? address : null;
         } catch (UnknownHostException e) {
             return null;
@@ -219,7 +237,7 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
     }
 
     public WireSettings wire() {
-        return WireSettings.of(mapping.peer().host(), mapping.peer().port(), (int) mapping.heartbeatInterval().toMillis(),
+        return WireSettings.of(mapping.peer().host(), peerPort(), (int) mapping.heartbeatInterval().toMillis(),
                 (int) mapping.electionTimeout().toMillis(), timeLimits);
     }
 

@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.cluster.node.InMemoryRaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.raft.StorageId;
 
-/** The store that other tests rely on keeps the contract too. */
+/** {@link MemoryRaftStore} keeps the contract, also with the faults that other tests add to it. */
 class InMemoryRaftStoreTest extends RaftStoreContract {
     private final InMemoryRaftStore.Disk disk = new InMemoryRaftStore.Disk(NODE, new StorageId(1, 2));
 

@@ -85,7 +85,7 @@ class SettingsReaderTest {
             assertThatThrownBy(() -> read(LaunchMode.NORMAL, settings)).isInstanceOf(ConfigurationException.class)
                     .message().containsSubsequence("quarkus.raft-config.peer.secret is not set", "openssl rand -base64 32",
                             "quarkus.raft-config.peer.tls-configuration-name", "quarkus.raft-config.peer.insecure=true")
-                    .containsOnlyOnce("openssl");
+                    .containsOnlyOnce("Create it with");
         }
 
         // In dev and test mode the nodes are on this machine.
@@ -152,7 +152,7 @@ class SettingsReaderTest {
 
     @Test
     void theEnvironmentMayHaveAListByElement() {
-        ValidatedSettings settings = read(LaunchMode.NORMAL, Map.of("peer.insecure", "true"), Map.of(
+        ValidatedSettings settings = read(LaunchMode.NORMAL, Map.of("peer.insecure", "true", "node-id", "a"), Map.of(
                 "QUARKUS_RAFT_CONFIG_MEMBERS_0_", "a=env:1", "QUARKUS_RAFT_CONFIG_MEMBERS_1_", "b=env:2",
                 "QUARKUS_RAFT_CONFIG_NAMES_SECRET_0_", "*pin*"));
 

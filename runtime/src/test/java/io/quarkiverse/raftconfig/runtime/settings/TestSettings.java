@@ -39,7 +39,8 @@ public final class TestSettings {
                 Map.of("election-timeout", "10s", "startup.timeout", "60s", "shutdown.timeout", "60s"));
         all.putAll(settings);
         ValidatedSettings read = read(launchMode, all);
-        return new ValidatedSettings(launchMode, read.nodeId(), read.members(), read.pods(), read.tls(), read.dataDir(),
+        return new ValidatedSettings(launchMode, read.nodeId(), read.members(), read.pods(), read.ownPeerPort(), read.tls(),
+                read.dataDir(),
                 read.readiness(), read.mapping(), read.initial(), read.configured(), limits);
     }
 

@@ -1,0 +1,67 @@
+package io.quarkiverse.raftconfig.runtime.settings;
+
+import static io.quarkus.runtime.LaunchMode.NORMAL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkus.runtime.LaunchMode;
+
+/** The first start of a node: nothing has to be said twice, and one error names all that is missing. */
+class NewNodeSettingsTest {
+    private static final String MEMBERS = "a=localhost:7421,b=localhost:7422";
+
+    @Test
+    void thePeerPortIsThatOfTheOwnEntryIfAsked() {
+        Map<String, String> asked = Map.of("members", MEMBERS, "peer.port-from-members", "true");
+
+        assertThat(peerPort("b", asked)).isEqualTo(7422);
+        assertThat(peerPort("unlisted", asked)).isEqualTo(7420);
+        assertThat(peerPort("b", Map.of("members", MEMBERS))).isEqualTo(7420);
+        assertThat(peerPort("b", Map.of("members", MEMBERS, "peer.port-from-members", "true", "peer.port", "7420")))
+                .isEqualTo(7420);
+    }
+
+    private static int peerPort(String self, Map<String, String> settings) {
+        return TestSettings.read(LaunchMode.TEST, settings).withPeerPortOf(new NodeId(self)).peerPort();
+    }
+
+    @Test
+    void oneErrorHasAllThatAMemberLacks(@TempDir Path empty) {
+        assertThatThrownBy(() -> TestSettings.read(NORMAL,
+                Map.of("members", MEMBERS, "data-dir", empty.toString(), "rest.enabled", "true", "peer.secrt", "canary")))
+                .hasMessageContainingAll("node-id is not set", "peer.secret is not set",
+                        "There is no such setting: quarkus.raft-config.peer.secrt", "export QUARKUS_RAFT_CONFIG_NODE_ID=a\n",
+                        "export QUARKUS_RAFT_CONFIG_PEER_SECRET=$(openssl", "export QUARKUS_RAFT_CONFIG_SECRETS_KEY=$(openssl",
+                        "export QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD=$(openssl")
+                .hasMessageNotContainingAny("canary", "DATA_DIR");
+    }
+
+    @Test
+    void aMemberWithDataIsNotToldToMakeNewSecrets(@TempDir Path directory) throws IOException {
+        Files.createFile(directory.resolve("log"));
+
+        assertThatThrownBy(() -> TestSettings.read(NORMAL, Map.of("members", MEMBERS, "data-dir", directory.toString())))
+                .hasMessageContaining("peer.secret is not set").hasMessageNotContainingAny("export", "node-id");
+    }
+
+    @Test
+    void oneErrorHasAllThatAFollowerLacks() {
+        assertThatThrownBy(() -> TestSettings.read(NORMAL, Map.of("follow", ""))).hasMessageContainingAll(
+                "export QUARKUS_RAFT_CONFIG_FOLLOW=", "export QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN=$(raft-config token create");
+    }
+
+    @Test
+    void aPasswordThatQuarkusCannotReadIsNotShown() {
+        assertThatThrownBy(() -> TestSettings.read(NORMAL, Map.of("admin-password", "x${canary}")))
+                .hasMessageContaining("admin-password refers to").hasMessageNotContaining("canary");
+    }
+}
