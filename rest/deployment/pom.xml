@@ -178,6 +178,7 @@
                                 <configuration>
                                     <excludes combine.children="append">
                                         <!-- They need artifacts that we could not resolve: see CONTRIBUTING.md. -->
+                                        <exclude>**/AdminBeside*Test.java</exclude>
                                         <exclude>**/ApprovalsTest.java</exclude>
                                         <exclude>**/ConsoleLoginTest.java</exclude>
                                         <exclude>**/CsrfFilterTest.java</exclude>

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.server;
 
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,6 +10,7 @@ import jakarta.inject.Singleton;
 
 import org.jboss.logging.Logger;
 
+import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
 import io.quarkus.elytron.security.properties.runtime.MPRealmRuntimeConfig;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -25,26 +27,33 @@ final class LoginCheck {
 
     private static final Logger LOG = Logger.getLogger(LoginCheck.class);
     private static final String CLIENT_SECRET = "quarkus.oidc.credentials.secret";
+    private static final String ADMIN_PASSWORD = "quarkus.raft-config.admin-password";
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([\\w.-]+)(:.*)?}");
 
     void check(@Observes StartupEvent start, SmallRyeConfig config) {
-        boolean hasUsers = !config.getConfigMapping(MPRealmRuntimeConfig.class).users().isEmpty();
-        if (!hasUsers && !config.getValue(HAS_PROVIDER, Boolean.class)) {
+        if (!hasUsers(config) && !config.getValue(HAS_PROVIDER, Boolean.class)) {
             throw new ConfigurationException("""
                     The store has no login, so nobody could use it. Set one of these:
-                      - a password for the user admin, in the environment variable QUARKUS_SECURITY_USERS_EMBEDDED_USERS_ADMIN;
+                      - a password for the user admin, in the environment variable QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD;
                       - an OpenID Connect provider: quarkus.oidc.tenant-enabled=true, quarkus.oidc.auth-server-url, \
                     quarkus.oidc.client-id and quarkus.oidc.credentials.secret.""");
         }
-        var names = new TreeSet<String>();
+        var names = new TreeSet<>(Set.of(ADMIN_PASSWORD));
         config.getPropertyNames().forEach(names::add);
         for (String name : names) {
-            if ((name.startsWith(PasswordErrors.USERS) || name.equals(CLIENT_SECRET)) && isChanged(config, name)) {
+            if ((name.startsWith(PasswordErrors.USERS) || name.equals(CLIENT_SECRET) || name.equals(ADMIN_PASSWORD))
+                    && isChanged(config, name)) {
                 LOG.warnf("%s is not read as it is written, so a login with the written text fails. Quarkus reads $$ and \\$ "
                         + "as $, and ${...} as a variable. Ignore this if you meant that, or else choose a text without $.",
                         name);
             }
         }
+    }
+
+    /** Whether anybody can log in with a password. */
+    static boolean hasUsers(SmallRyeConfig config) {
+        return RaftConfigHolder.adminPassword().isPresent()
+                || !config.getConfigMapping(MPRealmRuntimeConfig.class).users().isEmpty();
     }
 
     /** A value that is only a variable, such as that of {@code k8s/store}, is written in that variable. */

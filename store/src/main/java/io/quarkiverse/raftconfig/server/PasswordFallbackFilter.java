@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 
-import io.quarkus.elytron.security.properties.runtime.MPRealmRuntimeConfig;
 import io.quarkus.oidc.OidcConfigurationMetadata;
 import io.quarkus.oidc.runtime.TenantConfigBean;
 import io.quarkus.oidc.runtime.TenantConfigContext;
@@ -34,9 +33,9 @@ final class PasswordFallbackFilter {
     }
 
     void register(@Observes Filters filters, SmallRyeConfig config) {
-        boolean hasUsers = !config.getConfigMapping(MPRealmRuntimeConfig.class).users().isEmpty();
-        if (hasUsers && config.getValue(LoginCheck.HAS_PROVIDER, Boolean.class)) {
-            filters.register(this::filter, SecurityHandlerPriorities.AUTHENTICATION + 1);
+        if (LoginCheck.hasUsers(config) && config.getValue(LoginCheck.HAS_PROVIDER, Boolean.class)) {
+            // Before AdminLogin, which removes its header.
+            filters.register(this::filter, SecurityHandlerPriorities.AUTHENTICATION + 2);
         }
     }
 

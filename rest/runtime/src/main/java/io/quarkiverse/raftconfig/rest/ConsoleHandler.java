@@ -14,7 +14,10 @@ import java.util.zip.CRC32C;
 
 import jakarta.inject.Singleton;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.rest.access.AdminLogin;
 import io.quarkiverse.raftconfig.rest.access.Authentication;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.vertx.core.buffer.Buffer;
@@ -40,9 +43,11 @@ public final class ConsoleHandler {
             + "connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'self'";
 
     private final Authentication authentication;
+    private final AdminLogin admin;
     private final Map<String, File> read = new ConcurrentHashMap<>();
 
-    public ConsoleHandler(Authentication authentication) {
+    public ConsoleHandler(Authentication authentication, AdminLogin admin) {
+        this.admin = admin;
         this.authentication = authentication;
     }
 
@@ -52,6 +57,16 @@ public final class ConsoleHandler {
      * @param secured whether the page needs a login
      */
     public record Site(String path, Set<String> files, boolean secured) {
+        /** The file that the request reads. Empty for the page, and null if the request is for something else. */
+        @Nullable
+        String fileOf(RoutingContext context) {
+            String requested = context.normalizedPath();
+            if (!isRead(context) || !requested.startsWith(path + "/")) {
+                return null;
+            }
+            String name = requested.substring(path.length() + 1);
+            return name.isEmpty() || (!name.equals(PAGE) && files.contains(name)) ? name : null;
+        }
     }
 
     private record File(Buffer content, String type, String etag) {
@@ -86,22 +101,35 @@ public final class ConsoleHandler {
 
     /** Serves the request if it is for one of the files, or passes it on. */
     public void handle(RoutingContext context, Site site) {
-        HttpMethod method = context.request().method();
         String path = context.normalizedPath();
-        if ((!method.equals(HttpMethod.GET) && !method.equals(HttpMethod.HEAD)) || !path.startsWith(site.path())) {
-            context.next();
-        } else if (path.length() == site.path().length()) {
+        String name = site.fileOf(context);
+        if (isRead(context) && path.equals(site.path())) {
             // Relative, because a proxy may have removed the beginning of the path.
             context.response().setStatusCode(302).putHeader("Location", path.substring(path.lastIndexOf('/') + 1) + "/").end();
+        } else if (name == null) {
+            context.next();
+        } else if (name.isEmpty()) {
+            servePage(context, site);
         } else {
-            String name = path.substring(site.path().length() + 1);
-            if (name.isEmpty()) {
-                servePage(context, site);
-            } else if (!name.equals(PAGE) && site.files().contains(name)) {
-                serve(context, name, site);
-            } else {
-                context.next();
-            }
+            serve(context, name, site);
+        }
+    }
+
+    private static boolean isRead(RoutingContext context) {
+        HttpMethod method = context.request().method();
+        return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
+    }
+
+    /**
+     * The first step of {@link AdminLogin}. With the parameter {@code admin}, the page asks for that password even if the
+     * application has a login of its own.
+     */
+    public void takeAdminCredentials(RoutingContext context, Site site) {
+        boolean lacksPassword = site.fileOf(context) != null && admin.hasPassword() && !admin.takeCredentials(context);
+        if (lacksPassword && "admin".equals(context.request().query())) {
+            explain(context, Problem.unauthorized(AdminLogin.CHALLENGE), "Log in as admin to open this page.");
+        } else {
+            context.next();
         }
     }
 
@@ -111,7 +139,7 @@ public final class ConsoleHandler {
             return;
         }
         authentication.authenticate(context, true, caller -> serve(context, PAGE, site), problem -> {
-            if (!problem.is(401)) {
+            if (!problem.is(401) || authentication.isClosed(context)) {
                 explain(context, problem, String.valueOf(problem.getMessage()));
             } else if (problem.asksBrowser()) {
                 explain(context, problem, "Log in to open this page.");

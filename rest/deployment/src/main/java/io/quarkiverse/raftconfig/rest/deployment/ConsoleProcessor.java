@@ -95,6 +95,10 @@ public final class ConsoleProcessor {
                 .handler(recorder.console(root.resolvePath(path), files, RestProcessor.isSecured(config, launchMode)))
                 .build());
         if (RestProcessor.isSecured(config, launchMode)) {
+            routes.produce(root.routeBuilder().orderedRoute(path + "/*", RestProcessor.BEFORE_AUTHENTICATION)
+                    .handler(recorder.consoleAdminCredentials(root.resolvePath(path), files)).build());
+            routes.produce(root.routeBuilder().orderedRoute(path + "/*", RestProcessor.AFTER_AUTHENTICATION)
+                    .handler(recorder.adminIdentity()).build());
             routes.produce(root.routeBuilder().orderedRoute(path + "/", RestProcessor.BEFORE_AUTHORIZATION)
                     .failureRoute().handler(recorder.consoleFailure()).build());
         }

@@ -50,7 +50,6 @@ import io.quarkus.resteasy.reactive.common.deployment.ApplicationResultBuildItem
 import io.quarkus.resteasy.reactive.server.deployment.ResteasyReactiveDeploymentInfoBuildItem;
 import io.quarkus.resteasy.reactive.spi.AdditionalResourceClassBuildItem;
 import io.quarkus.runtime.LaunchMode;
-import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.runtime.metrics.MetricsFactory;
 import io.quarkus.smallrye.openapi.deployment.spi.AddToOpenAPIDefinitionBuildItem;
 import io.quarkus.smallrye.openapi.deployment.spi.OpenAPISPIConstants;
@@ -63,23 +62,13 @@ import io.quarkus.vertx.http.runtime.security.SecurityHandlerPriorities;
 @BuildSteps(onlyIf = { RaftConfigEnabled.class, RestProcessor.IsEnabled.class })
 public final class RestProcessor {
     private static final Logger LOG = Logger.getLogger(RestProcessor.class);
-    private static final String NO_SECURITY = """
-            The HTTP API of quarkus-raft-config is enabled (quarkus.raft-config.rest.enabled=true), and only authenticated \
-            callers may use it (quarkus.raft-config.rest.security=required). But this application has no extension that \
-            authenticates callers. Do one of these:
-              - Add such an extension, for instance quarkus-elytron-security-properties-file for users and passwords in the \
-            configuration, or quarkus-oidc for bearer tokens. For the first one, also set:
-                  quarkus.http.auth.basic=true
-                  quarkus.security.users.embedded.enabled=true
-                  quarkus.security.users.embedded.plain-text=true
-                  quarkus.security.users.embedded.users.alice=${ALICE_PASSWORD}
-                  quarkus.security.users.embedded.roles.alice=raft-config-admin
-              - If nobody else can reach the HTTP port, set quarkus.raft-config.rest.security=none.
-              - To disable the HTTP API, set quarkus.raft-config.rest.enabled=false.""";
     private static final String ARTIFACT = "quarkus-raft-config";
     private static final String CSRF_FILTER = "io.quarkus.csrf.reactive.runtime.CsrfRequestResponseReactiveFilter";
     /** Otherwise a policy of the application could redirect programs to a login page. */
     static final int BEFORE_AUTHORIZATION = -SecurityHandlerPriorities.AUTHORIZATION - 1;
+    /** For the two steps of {@code AdminLogin}. */
+    static final int BEFORE_AUTHENTICATION = -SecurityHandlerPriorities.AUTHENTICATION - 1;
+    static final int AFTER_AUTHENTICATION = BEFORE_AUTHORIZATION - 1;
 
     static final class IsEnabled implements BooleanSupplier {
         private final RaftConfigBuildTimeConfig config;
@@ -97,12 +86,9 @@ public final class RestProcessor {
     }
 
     @BuildStep
-    void api(RaftConfigBuildTimeConfig config, LaunchModeBuildItem launchMode, Capabilities capabilities,
+    void api(RaftConfigBuildTimeConfig config,
             BuildProducer<AdditionalResourceClassBuildItem> resources, BuildProducer<AdditionalBeanBuildItem> beans,
             BuildProducer<ReflectiveClassBuildItem> reflective) {
-        if (isSecured(config, launchMode) && capabilities.isMissing(Capability.SECURITY)) {
-            throw new ConfigurationException(NO_SECURITY);
-        }
         resources.produce(resource(ApiResource.class, path(config)));
         // The request filter reads the annotations of its methods.
         reflective.produce(ReflectiveClassBuildItem.builder(ApiResource.class).methods().build());
@@ -159,7 +145,7 @@ public final class RestProcessor {
     @Consume(NodeConfiguredBuildItem.class)
     void requestFilter(RaftConfigBuildTimeConfig config, LaunchModeBuildItem launchMode, RestRecorder recorder,
             HttpRootPathBuildItem root, ResteasyReactiveDeploymentInfoBuildItem rest, ApplicationResultBuildItem application,
-            BuildProducer<RouteBuildItem> routes) {
+            Capabilities capabilities, BuildProducer<RouteBuildItem> routes) {
         if (!isKept(application)) {
             LOG.warnf(
                     "The HTTP API of quarkus-raft-config is not available, because the jakarta.ws.rs.core.Application of this "
@@ -176,10 +162,17 @@ public final class RestProcessor {
         routes.produce(root.routeBuilder().orderedRoute(path + "/*", RouteConstants.ROUTE_ORDER_UPLOAD_LIMIT - 1)
                 .handler(recorder.requestFilter(root.resolvePath(path), secured)).build());
         if (secured) {
+            routes.produce(root.routeBuilder().orderedRoute(path + "/*", BEFORE_AUTHENTICATION)
+                    .handler(recorder.adminCredentials()).build());
+            routes.produce(root.routeBuilder().orderedRoute(path + "/*", AFTER_AUTHENTICATION)
+                    .handler(recorder.adminIdentity()).build());
             routes.produce(root.routeBuilder().orderedRoute(path + "/*", BEFORE_AUTHORIZATION)
                     .handler(recorder.authentication()).build());
             routes.produce(root.routeBuilder().orderedRoute(path + "/*", BEFORE_AUTHORIZATION)
                     .failureRoute().handler(recorder.failureHandler()).build());
+            if (capabilities.isMissing(Capability.SECURITY)) {
+                recorder.warnIfClosed();
+            }
         }
         recorder.answerPeers();
         if (!isLocal(launchMode)) {

@@ -20,13 +20,20 @@ import io.quarkus.test.QuarkusUnitTest;
 class IdentityProviderDownTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClass(IdentityProviderTest.class))
+            .withApplicationRoot(jar -> jar.addClasses(AdminPassword.class, IdentityProviderTest.class))
             .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-oidc", Version.getVersion())))
             .overrideConfigKey("quarkus.raft-config.rest.security", "required")
+            .overrideRuntimeConfigKey(AdminPassword.SETTING, AdminPassword.VALUE)
             .overrideConfigKey("quarkus.oidc.application-type", "hybrid")
             .overrideConfigKey("quarkus.oidc.auth-server-url", "http://127.0.0.1:" + IdentityProviderTest.reservedPort())
             .overrideConfigKey("quarkus.oidc.client-id", "shop")
             .overrideConfigKey("quarkus.oidc.credentials.secret", "of-the-shop-and-long-enough-to-encrypt");
+
+    @Test
+    void thePasswordOfAdminNeedsNoProvider() {
+        AdminPassword.opensTheApiAndTheConsole();
+        AdminPassword.othersOpenNothing();
+    }
 
     @Test
     void thePageSaysWhyNobodyCanLogIn() {

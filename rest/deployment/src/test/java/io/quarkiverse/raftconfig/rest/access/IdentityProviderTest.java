@@ -32,9 +32,10 @@ class IdentityProviderTest {
 
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(ApiOperations.class, WithoutLogin.class))
+            .withApplicationRoot(jar -> jar.addClasses(AdminPassword.class, ApiOperations.class, WithoutLogin.class))
             .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-oidc", Version.getVersion())))
             .overrideConfigKey("quarkus.raft-config.rest.security", "required")
+            .overrideRuntimeConfigKey(AdminPassword.SETTING, AdminPassword.VALUE)
             .overrideConfigKey("quarkus.http.auth.permission.all.paths", "/*")
             .overrideConfigKey("quarkus.http.auth.permission.all.policy", "authenticated")
             .overrideConfigKey("quarkus.oidc.application-type", "hybrid")
@@ -56,6 +57,12 @@ class IdentityProviderTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Test
+    void thePasswordOfAdminNeedsNoProvider() {
+        AdminPassword.opensTheApiAndTheConsole();
+        AdminPassword.othersOpenNothing();
     }
 
     @Test

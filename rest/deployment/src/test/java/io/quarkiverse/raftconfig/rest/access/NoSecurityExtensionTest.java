@@ -1,31 +1,30 @@
 package io.quarkiverse.raftconfig.rest.access;
 
+import static io.restassured.RestAssured.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.containsString;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.test.QuarkusUnitTest;
 
-/** The build fails if the API requires authentication and the application has no security extension. */
+/** Without a login of the application, and with an empty password of {@code admin}, the API is closed. */
 class NoSecurityExtensionTest {
+    private static final String VARIABLE = "QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD";
+
     @RegisterExtension
-    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
+    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
+            .withApplicationRoot(jar -> jar.addClass(AdminPassword.class))
             .overrideConfigKey("quarkus.raft-config.rest.security", "required")
-            .assertException(failure -> {
-                Throwable cause = failure;
-                while (cause.getCause() != null && !(cause instanceof ConfigurationException)) {
-                    cause = cause.getCause();
-                }
-                assertThat(cause).isInstanceOf(ConfigurationException.class)
-                        .hasMessageContaining("- Add such an extension, for instance quarkus-elytron-security-properties-file")
-                        .hasMessageContaining("quarkus.security.users.embedded.roles.alice=raft-config-admin")
-                        .hasMessageContaining("quarkus.raft-config.rest.security=none");
-            });
+            .overrideRuntimeConfigKey(AdminPassword.SETTING, " ")
+            .setLogRecordPredicate(record -> record.getMessage().contains(VARIABLE))
+            .assertLogRecords(records -> assertThat(records).hasSize(1));
 
     @Test
-    void theBuildFails() {
-        throw new AssertionError("the application was built");
+    void nobodyGetsInAndTheAnswerSaysWhy() {
+        AdminPassword.othersOpenNothing();
+        get(AdminPassword.API + "status").then().statusCode(401).body("detail", containsString(VARIABLE));
+        get(AdminPassword.PAGE).then().statusCode(401).body(containsString(VARIABLE));
     }
 }

@@ -25,16 +25,24 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Authenticates callers with the mechanism that the application has. It works with and without
+ * Authenticates callers with the mechanism that the application has, unless {@link AdminLogin} has done so. It works with and
+ * without
  * {@code quarkus.http.auth.proactive}.
  */
 @Singleton
 public final class Authentication {
     private final Roles roles;
+    private final AdminLogin admin;
     private final UnauthenticatedLog unauthenticated = new UnauthenticatedLog();
 
-    public Authentication(Roles roles) {
+    public Authentication(Roles roles, AdminLogin admin) {
         this.roles = roles;
+        this.admin = admin;
+    }
+
+    /** Whether nobody can log in. */
+    public boolean isClosed(RoutingContext request) {
+        return !admin.hasPassword() && request.get(HttpAuthenticator.class.getName()) == null;
     }
 
     /** For an API without security: a caller with all rights, and a name if Quarkus has authenticated the request. */
@@ -115,7 +123,7 @@ public final class Authentication {
                                 config.getOptionalValue("quarkus.raft-config.login.audience", String.class).orElse(null))));
     }
 
-    private static void challenge(RoutingContext request, boolean redirects, Context context, Consumer<Problem> rejected) {
+    private void challenge(RoutingContext request, boolean redirects, Context context, Consumer<Problem> rejected) {
         HttpAuthenticator authenticator = request.get(HttpAuthenticator.class.getName());
         Uni<ChallengeData> challenge = authenticator == null ? Uni.createFrom().nullItem()
                 : authenticator.getChallenge(request);
@@ -123,6 +131,10 @@ public final class Authentication {
             boolean redirected = data != null && data.status >= 300 && data.status < 400;
             if (redirected && redirects) {
                 redirect(request, data.status, data.getHeaders());
+            } else if (isClosed(request)) {
+                rejected.accept(Problem.withoutLogin());
+            } else if (admin.hasPassword() && (data == null || data.getHeaders().isEmpty())) {
+                rejected.accept(Problem.unauthorized(AdminLogin.CHALLENGE));
             } else {
                 rejected.accept(Problem.unauthorized(data == null || redirected ? Map.of() : data.getHeaders()));
             }

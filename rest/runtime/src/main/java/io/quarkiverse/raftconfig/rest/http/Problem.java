@@ -98,6 +98,11 @@ public final class Problem extends RuntimeException {
         return problem;
     }
 
+    public static Problem withoutLogin() {
+        return new Problem(401, "unauthorized", "Authentication is required", "Nobody can log in. Start the application with "
+                + "a password for the user admin in the environment variable QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD");
+    }
+
     /** Tells a client without a login where it can get a token. */
     public void offerLogin(String issuer, String clientId, List<String> scopes, @Nullable String audience) {
         ObjectNode login = body.putObject("login").put("issuer", issuer).put("clientId", clientId);

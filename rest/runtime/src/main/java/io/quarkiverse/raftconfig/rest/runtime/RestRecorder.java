@@ -8,6 +8,7 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.rest.ApiResource;
 import io.quarkiverse.raftconfig.rest.ConsoleHandler;
 import io.quarkiverse.raftconfig.rest.RequestFilter;
+import io.quarkiverse.raftconfig.rest.access.AdminLogin;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
 import io.quarkus.arc.Arc;
@@ -30,6 +31,28 @@ public class RestRecorder {
                 .map(MemorySize::asLongValue).orElse(Long.MAX_VALUE);
         RequestFilter.Scope scope = new RequestFilter.Scope(path, secured, bodyBytesMax);
         return context -> Arc.container().instance(RequestFilter.class).get().handle(context, scope);
+    }
+
+    /** The handler for the API that runs before the login of the application. */
+    public Handler<RoutingContext> adminCredentials() {
+        return context -> {
+            Arc.container().instance(AdminLogin.class).get().takeCredentials(context);
+            context.next();
+        };
+    }
+
+    /** The same for the console. The parameters are those of {@link ConsoleHandler.Site}. */
+    public Handler<RoutingContext> consoleAdminCredentials(String path, Set<String> files) {
+        ConsoleHandler.Site site = new ConsoleHandler.Site(path, files, true);
+        return context -> Arc.container().instance(ConsoleHandler.class).get().takeAdminCredentials(context, site);
+    }
+
+    /** The handler that runs after the login of the application, and before its policies. */
+    public Handler<RoutingContext> adminIdentity() {
+        return context -> {
+            AdminLogin.identify(context);
+            context.next();
+        };
     }
 
     /** The handler that rejects requests without valid credentials, before {@link #requestFilter}. */
@@ -78,6 +101,13 @@ public class RestRecorder {
             RaftConfigLog.LOG.rightsWithoutSecurity();
         } else if (RaftConfigHolder.isRunning()) {
             RaftConfigLog.LOG.apiWithoutSecurity();
+        }
+    }
+
+    /** Called if the API needs a login, and the application has none of its own. */
+    public void warnIfClosed() {
+        if (RaftConfigHolder.isRunning() && RaftConfigHolder.adminPassword().isEmpty()) {
+            RaftConfigLog.LOG.apiWithoutLogin();
         }
     }
 

@@ -17,6 +17,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.rest.access.AdminLogin;
 import io.quarkiverse.raftconfig.rest.access.ApplicationRoles;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.access.Roles;
@@ -29,6 +30,7 @@ import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Rights;
 import io.quarkus.arc.DefaultBean;
+import io.quarkus.arc.Unremovable;
 import io.quarkus.runtime.configuration.ConfigUtils;
 
 /** Provides the settings of the HTTP API as beans. */
@@ -42,6 +44,13 @@ public class SettingsProducer {
         return new Roles(rights.read(), rights.write(), rights.admin(), byPrefix(rights, Rights.Prefix::read),
                 byPrefix(rights, Rights.Prefix::write), RaftConfigHolder.nameRules(),
                 rights.approve().orElse(null), applicationRoles(rights.applications(), node));
+    }
+
+    @Produces
+    @Singleton
+    @Unremovable
+    AdminLogin adminLogin() {
+        return new AdminLogin(RaftConfigHolder.adminPassword().orElse(null), RaftConfigHolder.rights().admin());
     }
 
     private static ApplicationRoles applicationRoles(Rights.Applications settings, Node node) {

@@ -31,7 +31,7 @@ import io.restassured.specification.RequestSpecification;
 /** The module {@code store} as a process: the jar, or with {@code -Dnative} the executable. */
 @Tag("processes")
 class StoreIT {
-    private static final String ADMIN_PASSWORD = "QUARKUS_SECURITY_USERS_EMBEDDED_USERS_ADMIN";
+    private static final String ADMIN_PASSWORD = "QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD";
 
     private static final String TOKENS = "/raft-config/v1/applications/orders/tokens";
 

@@ -1,0 +1,84 @@
+package io.quarkiverse.raftconfig.rest.access;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.ext.web.RoutingContext;
+
+/**
+ * Logs in the user {@code admin} with the setting {@code admin-password}, by HTTP Basic. It is not a mechanism of Quarkus,
+ * because those apply to all routes of the application. Only requests to the API and the console take these steps:
+ *
+ * <pre>
+ * {@link #takeCredentials} → the application's login finds none → {@link #identify} → the application's policies → the API
+ * </pre>
+ *
+ * A request with any other credentials stays as it is, because the application may have a user of the same name.
+ */
+public final class AdminLogin {
+    /** Makes a browser ask for the password. */
+    public static final Map<String, String> CHALLENGE = Map.of("WWW-Authenticate",
+            "Basic realm=\"raft-config\", charset=\"UTF-8\"");
+
+    private static final String SCHEME = "Basic ";
+    private static final String KEY = AdminLogin.class.getName();
+
+    private final byte @Nullable [] credentials;
+    private final AdminIdentity identity;
+
+    /**
+     * @param password null if there is no such user
+     * @param roles of administrators
+     */
+    public AdminLogin(@Nullable String password, Collection<String> roles) {
+        this.credentials = password == null ? null : (AdminIdentity.NAME + ":" + password).getBytes(UTF_8);
+        this.identity = new AdminIdentity(Set.copyOf(roles));
+    }
+
+    public boolean hasPassword() {
+        return credentials != null;
+    }
+
+    /**
+     * Returns whether the request has the password. If so, it removes all credentials from the request, because the
+     * application's login would reject the password, and might redirect a browser with an expired session.
+     */
+    public boolean takeCredentials(RoutingContext request) {
+        // The time of this comparison depends only on the length of its first argument.
+        if (credentials == null || !MessageDigest.isEqual(sent(request), credentials)) {
+            return false;
+        }
+        request.request().headers().remove(HttpHeaders.AUTHORIZATION).remove(HttpHeaders.COOKIE);
+        request.put(KEY, identity);
+        return true;
+    }
+
+    private static byte[] sent(RoutingContext request) {
+        String header = request.request().getHeader(HttpHeaders.AUTHORIZATION);
+        if (header == null || !header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+            return new byte[0];
+        }
+        try {
+            return Base64.getDecoder().decode(header.substring(SCHEME.length()).strip());
+        } catch (IllegalArgumentException notBase64) {
+            return new byte[0];
+        }
+    }
+
+    /** Gives the request the identity of {@code admin}, if {@link #takeCredentials} has accepted it. */
+    public static void identify(RoutingContext request) {
+        AdminIdentity accepted = request.remove(KEY);
+        if (accepted != null) {
+            QuarkusHttpUser.setIdentity(accepted, request);
+        }
+    }
+}
