@@ -6,8 +6,6 @@ import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.report.ProposalReport;
-import io.quarkiverse.raftconfig.cli.report.RestartAdvice;
-import io.quarkiverse.raftconfig.cli.report.WriteReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,6 +46,6 @@ final class ApproveCommand implements Runnable {
         Request request = write.addTo(context.request("POST", "proposals", id, "approval"), write.isDryRun);
         Json response = store.send(trialOptions.addTo(request, write, context.terminal())).json();
         // A proposal may have shared names too, so all names are shown as they are stored.
-        context.show(response, () -> new WriteReport(context.remedies(), null, new RestartAdvice(store)).of(response));
+        context.show(response, () -> context.writeReport(store, null).of(response));
     }
 }

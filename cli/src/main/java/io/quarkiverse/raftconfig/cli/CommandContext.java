@@ -58,7 +58,7 @@ final class CommandContext {
     String storeName;
 
     @Option(names = { "-a",
-            "--app" }, scope = ScopeType.INHERIT, paramLabel = "NAME", description = "Use the own properties of this application.")
+            "--app" }, scope = ScopeType.INHERIT, paramLabel = "NAME", description = "Use the own properties of this application. An embedded store needs none.")
     @Nullable
     String application;
 
@@ -197,7 +197,26 @@ final class CommandContext {
     }
 
     WriteReport writeReport(StoreClient written) {
-        return new WriteReport(remedies, application, new RestartAdvice(written));
+        return writeReport(written, application);
+    }
+
+    /** @param owner whose properties the report shows without their profile; null to show all names as they are stored */
+    WriteReport writeReport(StoreClient written, @Nullable String owner) {
+        return new WriteReport(remedies, owner, written == store ? storeName : written.name(), new RestartAdvice(written),
+                false);
+    }
+
+    /**
+     * The application in which the store is embedded, with {@code name} and {@code profiles}.
+     *
+     * @param usage the error if the store is one for several applications. Its own application then has own properties
+     */
+    Json embeddingApplication(String usage) {
+        Json own = store().status().at("application");
+        if (!own.has("name") || own.texts("profiles").contains(own.text("name"))) {
+            throw CommandFailure.usage(usage);
+        }
+        return own;
     }
 
     /** Standard input, to read a file or a value. After that, the command can't read the answer to a question from it. */

@@ -31,13 +31,13 @@ final class EffectiveValues {
     private final String application;
 
     EffectiveValues(CommandContext context, ReadOptions read) {
-        if (context.application == null) {
-            throw CommandFailure.usage("--effective shows what one application uses. Add its name, as in --app orders.");
-        } else if (read.revision != null || read.isLocal) {
+        if (read.revision != null || read.isLocal) {
             throw CommandFailure.usage("--effective asks a running instance. Leave out --revision and --local.");
         }
         this.context = context;
-        this.application = context.application;
+        this.application = context.application != null ? context.application
+                : context.embeddingApplication("--effective shows what one application uses. Add its name, as in --app orders.")
+                        .text("name");
     }
 
     /** Returns one of the properties of {@link #read}, or fails. */
@@ -48,8 +48,9 @@ final class EffectiveValues {
             boolean hasOtherForm = found.stream().map(it -> it.text("name"))
                     .anyMatch(it -> it.equals(whole) || it.startsWith(name + "["));
             return new CommandFailure(ExitCode.NOT_FOUND, hasOtherForm
-                    ? application + " gets this list under other names. To see them, run list " + whole + " --app "
-                            + application + " --effective."
+                    ? application + " gets this list under other names. To see them, run list " + whole
+                            + (context.application == null ? "" : " --app " + application)
+                            + " --effective."
                     : "Nothing is stored for " + name + ", and " + application
                             + " reports no value for it. It reports only the properties that it declares.");
         });
@@ -123,7 +124,7 @@ final class EffectiveValues {
 
     private Json stored(String name, Json property) {
         return property.only(Set.of("value", "masked", "revision", "effect", "rejectedBy")::contains).with("name", name)
-                .with("origin", property.text("name").equals(context.stored(name)) ? "own" : "shared")
+                .with("origin", property.text("name").equals("%" + application + "." + name) ? "own" : "shared")
                 .with("storedAs", property.text("name"));
     }
 

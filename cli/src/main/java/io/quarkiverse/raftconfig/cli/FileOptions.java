@@ -18,7 +18,7 @@ final class FileOptions {
     @Nullable
     String format;
 
-    @Option(names = "--profile", paramLabel = "PROFILES", description = "With --app: the profiles of the file whose values apply. Default: prod.")
+    @Option(names = "--profile", paramLabel = "PROFILES", description = "The profiles of the file whose values apply. Default with --app: prod.")
     @Nullable
     String profile;
 

@@ -17,7 +17,7 @@ final class GetCommand implements Runnable {
     @Mixin
     ReadOptions read = new ReadOptions();
 
-    @Option(names = "--effective", description = "With --app: the value that the running application gets, also if it is shared or from a file.")
+    @Option(names = "--effective", description = "The value that the running application gets, also if it is shared or from a file.")
     boolean isEffective;
 
     private final CommandContext context;

@@ -1,11 +1,14 @@
 package io.quarkiverse.raftconfig.cli;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.client.Body;
-import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import picocli.CommandLine.Command;
@@ -13,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(header = { "raft-config import application.properties --app orders",
-        "raft-config import application.yaml --app orders --dry-run" }, description = "Add the values of a file that the store lacks. Shows them, and asks. Needs --app.", footer = """
+        "raft-config import application.yaml --app orders --dry-run" }, description = "Add the values of a file that the store lacks. Shows them, and asks. Needs --app, unless the store is embedded.", footer = """
 
                 It never changes or removes a stored value; apply does. Run it while the application runs, so that
                 the values that its deployment overrides are left out. It ends with all that must stay in the file.""")
@@ -40,7 +43,11 @@ final class ImportCommand implements Runnable {
     @Override
     public void run() {
         if (context.application == null) {
-            throw CommandFailure.usage("Name the application that reads this file, as in --app orders.");
+            List<String> profiles = new ArrayList<>(context
+                    .embeddingApplication("Name the application that reads this file, as in --app orders.").texts("profiles"));
+            // The status has the strongest profile first.
+            Collections.reverse(profiles);
+            file.profile = Objects.requireNonNullElse(file.profile, String.join(",", profiles));
         }
         Body content = file.content(context);
         GitFile origin = file.origin(source != null);

@@ -29,7 +29,7 @@ final class ListCommand implements Runnable {
     @Mixin
     ReadOptions read = new ReadOptions();
 
-    @Option(names = "--effective", description = "With --app: the values that the running application gets, and where each comes from.")
+    @Option(names = "--effective", description = "The values that the running application gets, and where each comes from.")
     boolean isEffective;
 
     private final CommandContext context;

@@ -73,6 +73,9 @@ final class WriteOptions {
     Request addTo(Request request, boolean asDryRun) {
         request.with("unchecked", parameter(Objection.UNCHECKED, isForced ? "accept" : "reject"))
                 .with("unreadable", parameter(Objection.UNREADABLE, unreadable)).dryRun(asDryRun);
-        return asDryRun ? request : request.with("await", awaits || awaitsAll ? "applied" : null).idempotent();
+        if (asDryRun) {
+            return request;
+        }
+        return (awaits || awaitsAll ? request.with("await", "applied") : request.header("Prefer", "await-beans")).idempotent();
     }
 }

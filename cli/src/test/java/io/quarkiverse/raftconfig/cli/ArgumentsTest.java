@@ -118,7 +118,6 @@ class ArgumentsTest {
             set x=canary --secret                 | Put a space between
             delete x                              | Did you mean unset?
             rm x                                  | Did you mean unset?
-            get x --effective                     | --app orders
             set x two canary                      | Too many arguments
             set x 1 --password=canary             | Unknown option --password.
             set x 1 -pcanary                      | Unknown option.
@@ -130,7 +129,6 @@ class ArgumentsTest {
             set x -- -canary --app                | --app
             set x 1 --accept canary               | unchecked,unknown,unjudged,failures,refusals,latency,errors,unreadable
             rollback 1 --accept unknown           | one or more of: unchecked,unreadable
-            import pom.xml                        | --app orders
             history --since canary                | --since must be
             history --since 2026-13-01            | --since must be
             histroy                               | Did you mean history?

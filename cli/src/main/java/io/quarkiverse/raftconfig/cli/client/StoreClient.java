@@ -137,6 +137,7 @@ public final class StoreClient {
         boolean isInDoubt = false;
         boolean hasReached = false;
         boolean isBusy = false;
+        boolean lacksLeader = false;
         int crashes = 0;
         boolean isPinned = false;
         int lostTrials = 0;
@@ -165,6 +166,7 @@ public final class StoreClient {
                 mayStillBeTried = isBusyWithTrial(response);
                 hasReached = true;
                 isBusy |= response.status() == 429;
+                lacksLeader |= response.is("no-leader");
                 notBefore = later(notBefore, System.nanoTime() + response.retryAfter().toNanos());
                 isPinned |= crashes > 0;
             } catch (Login.NotRenewed e) {
@@ -202,7 +204,8 @@ public final class StoreClient {
             if ((isInDoubt && (isOver || !request.hasKey())) || (isOver && mayStillBeTried)) {
                 throw unknown(request, lines(reasons, crashes), Json.MISSING);
             } else if (isOver) {
-                throw notReachable(request, isBusy, lines(reasons, crashes));
+                throw lacksLeader && !isBusy ? withoutLeader(request, lines(reasons, crashes))
+                        : notReachable(request, isBusy, lines(reasons, crashes));
             } else if (lostTrials > lostTrialsBefore) {
                 terminal.note("The command begins the trial again. Ctrl+C ends it.");
             }
@@ -269,6 +272,14 @@ public final class StoreClient {
         List<String> lines = new ArrayList<>(reasons);
         lines.add(0, "The store " + name + (isBusy ? " has too many requests. Try again later." : " is not reachable.")
                 + (request.isRead() ? "" : " Nothing was changed."));
+        return new CommandFailure(ExitCode.NOT_REACHABLE, lines, Json.MISSING);
+    }
+
+    private CommandFailure withoutLeader(Request request, List<String> reasons) {
+        List<String> lines = new ArrayList<>(reasons);
+        lines.add(0, "The store " + name + " answers, but has no leader. It has probably lost the majority of its members."
+                + (request.isRead() ? "" : " Nothing was changed."));
+        lines.add("raft-config status shows the members. Until they are back, get, list and export work with --local.");
         return new CommandFailure(ExitCode.NOT_REACHABLE, lines, Json.MISSING);
     }
 

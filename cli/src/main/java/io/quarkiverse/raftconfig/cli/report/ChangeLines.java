@@ -90,6 +90,8 @@ public final class ChangeLines {
         String effect = change.text("effect");
         if (change.has("inactiveProfile") && !effect.equals("unknown")) {
             return "inactive profile";
+        } else if (change.has("hasFailed")) {
+            return "stored, but the application fails with it";
         }
         return switch (effect) {
             case "unknown" -> "effect unknown";

@@ -85,7 +85,7 @@ public final class ChangeUse {
             doubts.addAll(aboutStored.get());
         }
         for (Json change : changes) {
-            if (change.text("effect").equals("unused") && !change.has("removed")
+            if ((change.text("effect").equals("unused") || change.has("inactiveProfile")) && !change.has("removed")
                     && !change.text("type").equals("REMOVE")) {
                 doubts.add("No running application uses " + change.text("name"));
             }

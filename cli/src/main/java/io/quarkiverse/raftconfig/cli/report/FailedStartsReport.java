@@ -26,8 +26,9 @@ final class FailedStartsReport {
             details.add("Its stored values have changed since then. To test them, start one new instance.");
         }
         failed.texts("missing").stream().limit(CHANGES_MAX)
-                .forEach(name -> details.add("It had no value for " + name + ". To set one: raft-config set " + quoted(name)
-                        + " VALUE" + options(application, own(application), store)));
+                .forEach(name -> details
+                        .add("It had no value for " + name + ". To set one: raft-config set " + Shell.quoted(name)
+                                + " VALUE" + options(application, own(application), store)));
         if (good.isMissing()) {
             details.add("No good start is known. Look for the cause in the log of that instance, and in the history.");
         } else {
@@ -92,12 +93,9 @@ final class FailedStartsReport {
     }
 
     private static String options(String application, String prefix, @Nullable String store) {
-        return (prefix.equals(own(application)) ? " --app " + quoted(application) : " --prefix " + quoted(prefix))
-                + (store == null ? "" : " --store " + quoted(store));
+        return (prefix.equals(own(application)) ? " --app " + Shell.quoted(application) : " --prefix " + Shell.quoted(prefix))
+                + (store == null ? "" : " --store " + Shell.quoted(store));
     }
 
     /** People paste these commands into a shell, and others have chosen the names. */
-    private static String quoted(String argument) {
-        return argument.matches("[\\w%.,:/-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
-    }
 }

@@ -27,6 +27,7 @@ public record Remedies(Set<String> options, String body) {
     /** A name in braces stands for that argument of the reason. A sentence is left out if the reason lacks its argument. */
     static final Map<String, List<String>> BY_CODE = Map.ofEntries(
             // Names
+            remedy("name-needs-quotes", "A shell removes these quotes, unless you write '{name}'."),
             remedy("name-reserved", "To plan its change, add --at or --for."),
             remedy("needs-application", "Add --app."),
             remedy("unconfirmed-setting", "To store it anyway, add --accept=unknown."),

@@ -31,7 +31,9 @@ public final class StatusReport {
         Table applications = new Table("APPLICATION", "INSTANCES", "REVISION", "SIZE");
         running.forEach(it -> applications.add(it.text("name"), it.text("instances"), it.text("lowestRevision"),
                 size(status, it.text("name"))));
-        List<String> notRunning = status.at("running").texts("notRunning");
+        // The store also lists an application that runs, but does not read the properties with its name.
+        List<String> notRunning = status.at("running").texts("notRunning").stream()
+                .filter(name -> running.stream().noneMatch(it -> it.text("name").equals(name))).toList();
         notRunning.forEach(it -> applications.add(it, "none", "", size(status, it)));
         add(lines, applications.lines(), running.isEmpty() ? notRunning : running);
         for (Json failed : status.at("running").list("failedStarts")) {

@@ -15,9 +15,10 @@ import io.quarkiverse.raftconfig.cli.client.Json;
  * Shows the response to a write or a dry run. Warnings come before the changes, because a pipeline may cut a long text.
  *
  * @param application of {@code --app}; null to show names as they are stored
+ * @param store as the user has named it; null for the default
  * @param endsWithRestOfFile whether one last list has all that the store has not taken from a file, whatever the reason
  */
-public record WriteReport(Remedies remedies, @Nullable String application, RestartAdvice restartAdvice,
+public record WriteReport(Remedies remedies, @Nullable String application, @Nullable String store, RestartAdvice restartAdvice,
         boolean endsWithRestOfFile) {
 
     /** All applications read these profiles. */
@@ -27,12 +28,8 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
             + "If the revision had any, they stay.";
     private static final String BY_ALL = "shared by all applications";
 
-    public WriteReport(Remedies remedies, @Nullable String application, RestartAdvice restartAdvice) {
-        this(remedies, application, restartAdvice, false);
-    }
-
     public WriteReport endingWithRestOfFile() {
-        return new WriteReport(remedies, application, restartAdvice, true);
+        return new WriteReport(remedies, application, store, restartAdvice, true);
     }
 
     public List<String> of(Json response) {
@@ -97,6 +94,9 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
                 "message", remedies);
         report.warn("Not known", response.isTrue("othersUnknown") ? List.of(OTHERS_UNKNOWN) : List.of());
         report.warn("Not in use yet", ChangeUse.lateInstances(response));
+        report.add("To take the change back", changes.stream().filter(it -> it.has("hasFailed")).limit(1).toList(),
+                it -> "  raft-config undo " + stored.text("revision") + Shell.option("--store", store)
+                        + Shell.option("--app", application));
         List<Json> remaining = changes.stream().filter(it -> it.has("remaining")).map(it -> it.at("remaining")).toList();
         List<String> kept = new ArrayList<>(
                 remaining.stream().flatMap(it -> it.texts("elements").stream()).distinct().toList());
@@ -156,7 +156,10 @@ public record WriteReport(Remedies remedies, @Nullable String application, Resta
                 : (response.has("proposal") ? response.at("proposal") : response).list("changes");
         // After the write, needsTrial and needsApproval no longer apply.
         boolean isMade = !response.has("dryRun") && !response.has("proposal");
+        Set<String> rejected = response.list("rejectedBy").stream().flatMap(it -> it.texts("names").stream())
+                .map(OwnNames::withoutProfile).collect(Collectors.toSet());
         return all.stream().filter(it -> !confirmed.contains(it.text("name")))
+                .map(it -> rejected.contains(OwnNames.withoutProfile(it.text("name"))) ? it.with("hasFailed", true) : it)
                 .map(it -> isMade ? it.with("needsTrial", null).with("needsApproval", null) : it).toList();
     }
 

@@ -1072,9 +1072,9 @@ paths:
         - name: profile
           in: query
           description: >-
-            Only with `application`: the profiles whose values in the file replace those without a profile, separated by commas. The
-            last one wins, and the name of the application wins against all. Values of other profiles are ignored. The default is `prod`.
-            Without the parameter, the response is 400 if running instances read other values from the file.
+            The profiles whose values in the file replace those without a profile, separated by commas. The last one wins, and the name
+            of the `application` wins against all. Values of other profiles are ignored. With `application`, the default is `prod`, and the
+            response is 400 if running instances read other values from the file. With neither parameter, names keep their profiles.
           schema: {type: string, maxLength: 255}
         - name: source
           in: query
@@ -2494,7 +2494,8 @@ components:
       description: >-
         With `applied`, wait until all reachable members and their followers have applied the write, and their beans, settings and live
         values use it, or until the timeout. The response lists the members that use the write (`appliedOn`), the others (`notYetOn`) and what has
-        rejected a value (`rejectedBy`), and counts the followers. The write is done in either case.
+        rejected a value (`rejectedBy`), and counts the followers. The write is done in either case. With the header
+        `Prefer: await-beans` instead of this parameter, the response waits for at most two seconds, and has only `rejectedBy`.
       schema: {type: string, enum: [applied]}
     RaftConfigTrial:
       name: trial

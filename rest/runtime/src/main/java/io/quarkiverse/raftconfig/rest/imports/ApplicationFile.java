@@ -33,7 +33,10 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
  * store    %orders.a=2  %orders.b=4
  * </pre>
  *
- * @param application null for a file that has the names as they are stored
+ * With only the parameter {@code profile}, the store has them as shared properties, {@code a=2} and {@code b=4}. That is for an
+ * embedded store. With neither parameter, the file has the names as they are stored.
+ *
+ * @param application null for shared properties
  * @param profiles whose values an import takes; the last one wins, as in {@code quarkus.profile}
  * @param namesProfiles whether the request has named these
  */
@@ -60,9 +63,7 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
             return file;
         }
         List<String> profiles = List.of(given.split(",", -1));
-        if (file.application == null) {
-            call.checks().addViolation("profile", "must be sent together with application");
-        } else if (given.length() > PropertyName.BYTES_MAX || !profiles.stream().allMatch(PropertyName::isProfile)) {
+        if (given.length() > PropertyName.BYTES_MAX || !profiles.stream().allMatch(PropertyName::isProfile)) {
             call.checks().addViolation("profile", "must be names of profiles, separated by commas, such as prod,eu");
         }
         return new ApplicationFile(file.application, profiles, true);
@@ -87,13 +88,14 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
 
     /** The builds among {@code all} that read the properties of the application. */
     List<ApplicationBuild> running(Collection<ApplicationBuild> all) {
-        return all.stream().filter(build -> application != null && build.profiles().contains(application)).toList();
+        return all.stream().filter(build -> application == null ? namesProfiles : build.profiles().contains(application))
+                .toList();
     }
 
     /** @param running the builds that read the properties of the application */
     void requireOneApplication(List<ApplicationBuild> running) {
         Set<String> readers = running.stream().map(ApplicationBuild::application).collect(Collectors.toSet());
-        if (readers.size() > 1 && !readers.contains(application)) {
+        if (application != null && readers.size() > 1 && !readers.contains(application)) {
             throw Problem.invalid("application", isOnlyProfileOf("several"));
         }
     }
@@ -111,6 +113,11 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
         return new ApplicationFile(application, active, true);
     }
 
+    /** Whether the values of {@link #profiles} replace the others, so that no profile of the file is stored. */
+    boolean resolvesProfiles() {
+        return application != null || namesProfiles;
+    }
+
     /** @param name or a prefix, as the file has it */
     String stored(String name) {
         return application == null ? name : ParsedName.withProfile(application, name);
@@ -118,7 +125,7 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
 
     /** As {@link #stored(String)}, for a name that may have a profile in the file. */
     String storedInAnyProfile(String name) {
-        return application == null ? name : stored(ParsedName.of(name).withoutProfile());
+        return resolvesProfiles() ? stored(ParsedName.of(name).withoutProfile()) : name;
     }
 
     /**
@@ -128,7 +135,7 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
      * @param isSecret true for stored names of secrets. Without a value for the profile, a secret must not get that for all
      */
     SortedMap<String, @Nullable String> stored(SortedMap<String, @Nullable String> values, Predicate<String> isSecret) {
-        if (application == null) {
+        if (!resolvesProfiles()) {
             return new TreeMap<>(values);
         }
         SortedMap<String, @Nullable String> stored = new TreeMap<>();
@@ -142,7 +149,9 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
         List<String> active = new ArrayList<>();
         Set<String> earlier = new HashSet<>();
         profiles.forEach(profile -> active.addAll(withParents(profile, values, earlier)));
-        active.add(application);
+        if (application != null) {
+            active.add(application);
+        }
         for (String profile : active) {
             String prefix = ParsedName.withProfile(profile, "");
             values.subMap(prefix, prefix + Character.MAX_VALUE).forEach((inFile, value) -> {

@@ -81,7 +81,7 @@ public record VariableNames(Function<Predicate<ApplicationBuild>, Uni<List<Schem
         Map<String, String> variableByName = environment.byProperty(
                 all.stream().flatMap(VariableNames::namesIn).collect(Collectors.toSet()),
                 Stream.concat(stored, values.keySet().stream().map(it -> ParsedName.of(it).withoutProfile())));
-        if (target.application() != null) {
+        if (target.resolvesProfiles()) {
             // As in the application, a variable wins against all profiles of a file.
             values.keySet().removeIf(it -> variableByName.containsKey(ParsedName.of(it).withoutProfile()));
         }

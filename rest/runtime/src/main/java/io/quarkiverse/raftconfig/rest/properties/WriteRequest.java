@@ -38,14 +38,14 @@ import io.quarkiverse.raftconfig.writes.WriteSchedule;
  * The parameters and headers of a write.
  *
  * @param choices for the rules that offer one, such as {@code unchecked=accept}
- * @param awaitsMembers whether to wait for the members, and report which ones have applied the write
+ * @param await whether the response waits for the running instances
  * @param comment why the change is made, unless the body says it
  * @param trial of the new values; null to write them at once
  * @param schedule when the write begins and ends
  * @param ifMatch a revision, or {@link #ANY}; null if missing
  * @param isForNew whether the write is only for a property that does not exist ({@code If-None-Match: *})
  */
-public record WriteRequest(Caller caller, MemoryClaim memory, boolean awaitsMembers, Set<Write.Option> options,
+public record WriteRequest(Caller caller, MemoryClaim memory, Await await, Set<Write.Option> options,
         Map<WriteRule, Choice> choices, @Nullable String comment, RequestTimeout timeout, @Nullable TrialReport trial,
         WriteSchedule schedule, @Nullable Long ifMatch, boolean isForNew, @Nullable String idempotencyKey) {
 
@@ -62,6 +62,14 @@ public record WriteRequest(Caller caller, MemoryClaim memory, boolean awaitsMemb
     private static final long ANY = -1;
     private static final Pattern IDEMPOTENCY_KEY = Pattern.compile("[ -~]{1,255}");
 
+    public enum Await {
+        NONE,
+        /** {@code Prefer: await-beans}: waits a moment, and reports only what has rejected a value. */
+        BRIEFLY,
+        /** {@code await=applied}: waits until the timeout, and also reports which instances use the write. */
+        APPLIED
+    }
+
     private static String[] triableAnd(String... parameters) {
         return Stream.concat(Stream.of(TRIABLE), Stream.of(parameters)).toArray(String[]::new);
     }
@@ -69,7 +77,7 @@ public record WriteRequest(Caller caller, MemoryClaim memory, boolean awaitsMemb
     /** A dry run without conditions. */
     static WriteRequest rehearsal(TimeLimits limits) {
         Caller caller = new Caller("", Rights.ALL, null);
-        return new WriteRequest(caller, new MemoryBudget(Long.MAX_VALUE).newClaim(caller::account), false,
+        return new WriteRequest(caller, new MemoryBudget(Long.MAX_VALUE).newClaim(caller::account), Await.NONE,
                 Set.of(Write.Option.DRY_RUN), Map.of(), null,
                 new RequestTimeout(limits.request(), System.nanoTime()), null, WriteSchedule.NOW, null, false, null);
     }
@@ -99,12 +107,22 @@ public record WriteRequest(Caller caller, MemoryClaim memory, boolean awaitsMemb
         String key = checks.matching(IDEMPOTENCY_KEY, "idempotencyKey", call.header("Idempotency-Key"),
                 "must be 1 to 255 printable ASCII characters");
         return new WriteRequest(Caller.of(call), call.memory(),
-                supported.contains("await") && call.oneOf("await", "applied") != null,
+                supported.contains("await") ? await(call) : Await.NONE,
                 options(call, supported, isDryRun), choices(call, policy),
                 supported.contains("comment") ? checks.comment(call.get("comment")) : null, call.timeout(), trial,
                 supported.contains("at") ? schedule(call, trial) : WriteSchedule.NOW, ifMatch, noneMatch != null,
                 // Different callers can use the same key without a conflict.
                 key == null ? null : StampedCommand.keyOf(Caller.of(call).name(), key));
+    }
+
+    /** A preference is a header, which earlier versions ignore (RFC 7240). They would reject an unknown parameter. */
+    private static Await await(ApiCall call) {
+        if (call.oneOf("await", "applied") != null) {
+            return Await.APPLIED;
+        }
+        boolean isPreferred = call.context().request().headers().getAll("Prefer").stream()
+                .flatMap(it -> Stream.of(it.split(",", -1))).anyMatch(it -> it.strip().equalsIgnoreCase("await-beans"));
+        return isPreferred ? Await.BRIEFLY : Await.NONE;
     }
 
     private static Set<Write.Option> options(ApiCall call, Set<String> supported, boolean isDryRun) {
@@ -167,7 +185,7 @@ public record WriteRequest(Caller caller, MemoryClaim memory, boolean awaitsMemb
 
     /** The same request, with the trial and the times of a proposal that it approves. */
     WriteRequest with(@Nullable TrialReport newTrial, WriteSchedule newSchedule) {
-        return new WriteRequest(caller, memory, awaitsMembers, options, choices, comment, timeout, newTrial, newSchedule,
+        return new WriteRequest(caller, memory, await, options, choices, comment, timeout, newTrial, newSchedule,
                 ifMatch, isForNew, idempotencyKey);
     }
 

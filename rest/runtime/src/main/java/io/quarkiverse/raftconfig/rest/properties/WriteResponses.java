@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.rest.properties;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -257,16 +258,27 @@ public final class WriteResponses {
             return Uni.createFrom().item(Responses.ok(view.put("dryRun", true)));
         }
         boolean isLater = request.schedule().isLater();
-        return (request.awaitsMembers() ? withAll(view, revision, request) : Uni.createFrom().item(view))
+        return awaited(view, revision, request)
                 .map(it -> Response.status(isLater ? 202 : status).type(MediaTypes.JSON).entity(Json.bytes(it))
                         .header("ETag", isLater ? null : ETags.of(revision)));
     }
 
+    private Uni<ObjectNode> awaited(ObjectNode view, long revision, WriteRequest request) {
+        return switch (request.await()) {
+            case NONE -> Uni.createFrom().item(view);
+            case APPLIED -> withAll(view, revision, request, request.timeLeft());
+            case BRIEFLY -> withAll(view, revision, request,
+                    Collections.min(List.of(request.timeLeft(), node.limits().preferredAwait())))
+                    // An instance that takes longer than a moment is not late.
+                    .map(it -> it.remove(List.of("appliedOn", "notYetOn", "followers")));
+        };
+    }
+
     /** Adds the members, and the followers if there are any. Waits for both at the same time. */
-    private Uni<ObjectNode> withAll(ObjectNode view, long revision, WriteRequest request) {
-        CompletionStage<FeedResponse.Awaited> followers = node.awaitOnFollowers(revision, request.timeLeft().toMillis());
-        return (node instanceof MemberNode member ? withMembers(view, revision, request, member)
-                : withThisFollower(view, revision, request))
+    private Uni<ObjectNode> withAll(ObjectNode view, long revision, WriteRequest request, Duration timeout) {
+        CompletionStage<FeedResponse.Awaited> followers = node.awaitOnFollowers(revision, timeout.toMillis());
+        return (node instanceof MemberNode member ? withMembers(view, revision, request, timeout, member)
+                : withThisFollower(view, revision, request, timeout))
                 .flatMap(it -> Responses.onWorker(() -> followers))
                 .map(it -> {
                     if (it.followers() > 0) {
@@ -280,8 +292,9 @@ public final class WriteResponses {
     }
 
     /** If the members can't be asked, the response lists them as not yet done, because the write itself has succeeded. */
-    private Uni<ObjectNode> withMembers(ObjectNode view, long revision, WriteRequest request, MemberNode self) {
-        return Responses.onWorker(() -> self.awaitOnMembers(revision, request.timeLeft().toMillis()))
+    private Uni<ObjectNode> withMembers(ObjectNode view, long revision, WriteRequest request, Duration timeout,
+            MemberNode self) {
+        return Responses.onWorker(() -> self.awaitOnMembers(revision, timeout.toMillis()))
                 .onFailure(RequestFailedException.class).recoverWithItem(Collections::emptySortedMap)
                 .map(answers -> {
                     ArrayNode appliedOn = view.putArray("appliedOn");
@@ -296,9 +309,9 @@ public final class WriteResponses {
     }
 
     /** A follower knows no members. It lists only itself, and only if its application does not use the write. */
-    private Uni<ObjectNode> withThisFollower(ObjectNode view, long revision, WriteRequest request) {
+    private Uni<ObjectNode> withThisFollower(ObjectNode view, long revision, WriteRequest request, Duration timeout) {
         NodeId self = node.status().identity().nodeId();
-        return client.awaitApplication(revision, request.timeLeft()).map(rejected -> {
+        return client.awaitApplication(revision, timeout).map(rejected -> {
             if (rejected.isEmpty() || !rejected.get().isEmpty()) {
                 view.putArray("notYetOn").add(self.value());
                 addRejections(view, self, rejected.orElse(List.of()), request.caller());

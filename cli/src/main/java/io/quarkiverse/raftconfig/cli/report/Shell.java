@@ -1,0 +1,18 @@
+package io.quarkiverse.raftconfig.cli.report;
+
+import org.jspecify.annotations.Nullable;
+
+/** Writes parts of commands that the user can paste. */
+final class Shell {
+    private Shell() {
+    }
+
+    static String quoted(String argument) {
+        return argument.matches("[\\w%.,:/-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
+    }
+
+    /** With a space in front; empty if {@code value} is null. */
+    static String option(String name, @Nullable String value) {
+        return value == null ? "" : " " + name + " " + quoted(value);
+    }
+}
