@@ -103,6 +103,20 @@ spec:
                   name: shop-peers
                   key: previous-secret
                   optional: true
+            # The same Secret may have a key that encrypts stored secrets, and the password of the user admin:
+            # --from-literal=secrets-key="$(openssl rand -base64 32)" --from-literal=admin-password="$(openssl rand -hex 16)"
+            - name: QUARKUS_RAFT_CONFIG_SECRETS_KEY
+              valueFrom:
+                secretKeyRef:
+                  name: shop-peers
+                  key: secrets-key
+                  optional: true
+            - name: QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: shop-peers
+                  key: admin-password
+                  optional: true
             # On the volume, or a restart loses the vote.
             - name: QUARKUS_RAFT_CONFIG_DATA_DIR
               value: /var/lib/raft-config/node

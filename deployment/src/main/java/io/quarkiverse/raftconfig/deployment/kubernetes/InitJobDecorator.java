@@ -87,7 +87,8 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
         String port = members.value("followers.port").orElse(FOLLOWERS_PORT);
         members.setDefault("followers.port", port);
         job.set("follow", set.getSpec().getServiceName() + ":" + port);
-        Stream.of("peer.secret", "peer.previous-secret").flatMap(it -> members.inEnvironment(it).stream()).forEach(job::set);
+        Stream.of("peer.secret", "peer.previous-secret", "secrets.key").flatMap(it -> members.inEnvironment(it).stream())
+                .forEach(job::set);
     }
 
     /** A namespace that only accepts restricted pods would reject the Job, and the container that waits for it. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +98,8 @@ record MemberPod(ApplicationWorkload workload, PodSpec pod, PodSpec wanted) {
             secret.getValueFrom().getSecretKeyRef().setOptional(true);
         }
         own.add(secret);
-        own.add(wanted.inEnvironment("peer.previous-secret").orElseThrow());
+        Stream.of("peer.previous-secret", "secrets.key", "admin-password")
+                .forEach(it -> own.add(wanted.inEnvironment(it).orElseThrow()));
         // Only run-java.sh reads this one, and only if the options have no size for the heap.
         wanted.container().getEnv().stream().filter(it -> it.getName().equals("JAVA_MAX_MEM_RATIO")).forEach(own::add);
     }

@@ -64,8 +64,9 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
         if (set == null) {
             if (workload.followers(items).isEmpty()) {
                 LOG.warnf(
-                        "The generated manifest %s.yml has no StatefulSet, so its pods lose their data. This is fine for followers. "
-                                + "For members of a cluster of quarkus-raft-config, %s",
+                        "The generated manifest %s.yml has no StatefulSet. A Deployment of several members is several separate "
+                                + "stores, and each loses its data with its pod. This is fine for followers. For members of a "
+                                + "cluster of quarkus-raft-config, %s",
                         target, way());
             }
             return;
@@ -124,9 +125,11 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
         }
         completeReplicas(spec, settings(set), wanted.getReplicas());
         completeServiceName(spec, settings(set), wanted.getServiceName());
+        ManifestNotes notes = new ManifestNotes(target, workload, spec.getTemplate().getSpec());
         new MemberPod(workload, spec.getTemplate().getSpec(), wanted.getTemplate().getSpec())
                 .complete(target.equals(OPENSHIFT));
         new MemberVolumes(workload, spec, wanted).complete();
+        LOG.info(notes.describe());
     }
 
     /** The cluster is founded when all founders run. */
