@@ -35,6 +35,10 @@
         <module>deployment</module>
         <module>rest/runtime</module>
         <module>rest/deployment</module>
+        <module>starters/embedded</module>
+        <module>starters/embedded-deployment</module>
+        <module>starters/client</module>
+        <module>starters/client-deployment</module>
         <module>cli</module>
         <module>store</module>
         <module>openfeature/runtime</module>
@@ -143,6 +147,16 @@
             <dependency>
                 <groupId>io.quarkiverse.raftconfig</groupId>
                 <artifactId>quarkus-raft-config-deployment</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.quarkiverse.raftconfig</groupId>
+                <artifactId>quarkus-raft-config-embedded</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.quarkiverse.raftconfig</groupId>
+                <artifactId>quarkus-raft-config-client</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -17,6 +17,7 @@
         <module>fuzzing</module>
         <module>app</module>
         <module>orders</module>
+        <module>embedded</module>
         <module>secured</module>
         <module>starts</module>
         <module>live</module>

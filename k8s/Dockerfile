@@ -2,7 +2,7 @@
 # archive works only with the JVM and the files that it was made with, so it is made in the image: a node starts alone, and gets
 # some writes. "Starting quickly" in docs/how-to/operations.md shows the same without a container.
 #
-# The application needs the extension quarkus-smallrye-health. In its directory:
+# The application needs quarkus-raft-config-embedded, which has the health checks. In its directory:
 #   ./mvnw package -Dquarkus.package.jar.type=aot-jar
 #   docker build -f Dockerfile -t shop .                         with Java 17
 #   docker build -f Dockerfile -t shop --build-arg JAVA=25 .     with Java 25

@@ -9,7 +9,7 @@
     </parent>
     <artifactId>quarkus-raft-config-core</artifactId>
     <name>Quarkus Raft Config - Core - Runtime</name>
-    <description>Change configuration while your service runs, with a ConfigSource that Raft replicates. Choose this to follow a shared store, or to embed one without an HTTP API</description>
+    <description>The Raft node and the ConfigSource, without defaults. Most services take Raft Config - Client or Raft Config - Embedded, which include it</description>
 
     <properties>
         <!-- For long searches, by -Pthorough or -Dtest. An ordinary build has the options of the parent POM. -->

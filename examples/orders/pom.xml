@@ -13,6 +13,8 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <quarkus.version>3.33.2</quarkus.version>
         <raft-config.version>0.2.0-SNAPSHOT</raft-config.version>
+        <!-- The service follows a store. The profile embedded makes its replicas the store instead. -->
+        <raft-config.artifact>quarkus-raft-config-client</raft-config.artifact>
     </properties>
 
     <dependencyManagement>
@@ -34,13 +36,8 @@
         </dependency>
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
-            <artifactId>quarkus-raft-config-core</artifactId>
+            <artifactId>${raft-config.artifact}</artifactId>
             <version>${raft-config.version}</version>
-        </dependency>
-        <!-- With it, /q/health shows the leader of the store and the commit index. -->
-        <dependency>
-            <groupId>io.quarkus</groupId>
-            <artifactId>quarkus-smallrye-health</artifactId>
         </dependency>
         <!-- Only for the feature flag in CheckoutResource. -->
         <dependency>
@@ -92,18 +89,8 @@
             <properties>
                 <quarkus.profile>embedded</quarkus.profile>
                 <quarkus.package.output-directory>embedded</quarkus.package.output-directory>
+                <raft-config.artifact>quarkus-raft-config-embedded</raft-config.artifact>
             </properties>
-            <dependencies>
-                <dependency>
-                    <groupId>io.quarkiverse.raftconfig</groupId>
-                    <artifactId>quarkus-raft-config</artifactId>
-                    <version>${raft-config.version}</version>
-                </dependency>
-                <dependency>
-                    <groupId>io.quarkus</groupId>
-                    <artifactId>quarkus-elytron-security-properties-file</artifactId>
-                </dependency>
-            </dependencies>
         </profile>
     </profiles>
 </project>

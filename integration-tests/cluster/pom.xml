@@ -117,6 +117,7 @@
                         <cluster.watch-seconds>${cluster.watch-seconds}</cluster.watch-seconds>
                         <cluster.undisturbed-seconds>${cluster.undisturbed-seconds}</cluster.undisturbed-seconds>
                         <cluster.starts-give-way>${cluster.starts-give-way}</cluster.starts-give-way>
+                        <cluster.embedded>${project.basedir}/../embedded/target/quarkus-app/quarkus-run.jar</cluster.embedded>
                         <cluster.secured>${project.basedir}/../secured/target/quarkus-app/quarkus-run.jar</cluster.secured>
                         <cluster.plain-quarkus>${project.basedir}/../plain-quarkus/target/quarkus-app/quarkus-run.jar</cluster.plain-quarkus>
                         <cluster.ledger>${project.basedir}/../ledger/target</cluster.ledger>
@@ -273,13 +274,26 @@
             </properties>
         </profile>
         <profile>
-            <!-- ReleasedVersionIT starts an application that only this profile packages. -->
+            <!-- Some tests start applications that only this profile packages. -->
             <id>stages</id>
             <dependencies>
                 <!-- Only for the order of the reactor. -->
                 <dependency>
                     <groupId>io.quarkiverse.raftconfig</groupId>
                     <artifactId>quarkus-raft-config-it-secured</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.quarkiverse.raftconfig</groupId>
+                    <artifactId>quarkus-raft-config-it-embedded</artifactId>
                     <version>${project.version}</version>
                     <type>pom</type>
                     <scope>provided</scope>

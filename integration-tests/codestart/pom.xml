@@ -20,9 +20,29 @@
         </dependency>
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
-            <artifactId>quarkus-raft-config-deployment</artifactId>
+            <artifactId>quarkus-raft-config-embedded-deployment</artifactId>
+            <version>${project.version}</version>
             <type>pom</type>
             <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.quarkiverse.raftconfig</groupId>
+            <artifactId>quarkus-raft-config-client-deployment</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
     </dependencies>
 

@@ -14,7 +14,7 @@
     <dependencies>
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
-            <artifactId>quarkus-raft-config-core</artifactId>
+            <artifactId>quarkus-raft-config-client</artifactId>
         </dependency>
         <dependency>
             <groupId>io.quarkus</groupId>
@@ -32,15 +32,11 @@
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-kubernetes</artifactId>
         </dependency>
-        <dependency>
-            <groupId>io.quarkus</groupId>
-            <artifactId>quarkus-smallrye-health</artifactId>
-        </dependency>
 
         <!-- Makes Maven build it first. Only the build of the application uses it. -->
         <dependency>
             <groupId>io.quarkiverse.raftconfig</groupId>
-            <artifactId>quarkus-raft-config-core-deployment</artifactId>
+            <artifactId>quarkus-raft-config-client-deployment</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
             <scope>test</scope>

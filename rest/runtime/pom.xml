@@ -10,7 +10,7 @@
     </parent>
     <artifactId>quarkus-raft-config</artifactId>
     <name>Quarkus Raft Config - Runtime</name>
-    <description>Make the replicas of your service a configuration store, replicated by Raft. Choose this to embed the store: it adds an HTTP API and a web console to Raft Config - Core</description>
+    <description>Raft Config - Core with an HTTP API and a web console, without defaults. Most services take Raft Config - Embedded, which includes it</description>
 
     <properties>
         <lit-html.directory>META-INF/resources/_static/lit-html/${lit-html.version}</lit-html.directory>

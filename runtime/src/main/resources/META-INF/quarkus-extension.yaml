@@ -1,6 +1,6 @@
 # The build adds dependencies and versions, such as requiresQuarkusCore in the parent POM.
 name: "Raft Config - Core"
-description: "Change configuration while your service runs, with a ConfigSource that Raft replicates. Choose this to follow a shared store, or to embed one without an HTTP API"
+description: "The Raft node and the ConfigSource, without defaults. Most services take Raft Config - Client or Raft Config - Embedded, which include it"
 metadata:
   guide: "https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/tutorials/add-to-your-service.md"
   icon-url: "https://raw.githubusercontent.com/quarkiverse/quarkus-raft-config/main/docs/icon.svg"
@@ -16,11 +16,6 @@ metadata:
   status: "preview"
   config:
     - "quarkus.raft-config."
-  unlisted: false
-  codestart:
-    name: "raft-config"
-    languages:
-      - "java"
-    artifact: "${project.groupId}:quarkus-raft-config-core:codestarts:jar:${project.version}"
+  unlisted: true
   cli-plugins:
     - "raft-config: ${project.groupId}:quarkus-raft-config-cli:${project.version}"

@@ -5,11 +5,8 @@ tags: extension-codestart
 metadata:
   title: Raft Config
   description: Change a property while the application runs, and see the leader and the commit index in its health
-  related-guide-section: https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/tutorials/add-to-your-service.md
+  related-guide-section: https://github.com/quarkiverse/quarkus-raft-config/blob/main/README.md
 language:
   base:
-    dependencies:
-      - io.quarkus:quarkus-rest
-      - io.quarkus:quarkus-smallrye-health
     test-dependencies:
       - io.rest-assured:rest-assured

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.codestart;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +16,6 @@ import org.eclipse.aether.artifact.DefaultArtifact;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkus.bootstrap.resolver.maven.MavenArtifactResolver;
 import io.quarkus.devtools.commands.CreateProject;
@@ -37,21 +37,25 @@ class CodestartIT {
     private static final String GROUP = "io.quarkiverse.raftconfig";
 
     @ParameterizedTest
-    @ValueSource(strings = { "quarkus-raft-config-core", "quarkus-raft-config" })
-    void aNewProjectPassesItsTests(String extension, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+    @CsvSource({ "quarkus-raft-config-embedded, quarkus-arc, true", "quarkus-raft-config-client, quarkus-arc, false",
+            "quarkus-raft-config-client, quarkus-resteasy, true" })
+    void aNewProjectPassesItsTests(String extension, String other, boolean hasRest, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
         // given a new project with the extension
         Path project = directory.resolve("shop");
         new CreateProject(
                 QuarkusProjectHelper.getProject(project, catalogWith(extension), BuildTool.MAVEN, new JavaVersion("17")))
-                .groupId("com.example").artifactId("shop").javaVersion("17").extensions(Set.of(GROUP + ":" + extension))
+                .groupId("com.example").artifactId("shop").javaVersion("17").extensions(Set.of(GROUP + ":" + extension, "io.quarkus:" + other))
                 .execute();
+
+        assertThat(project.resolve("pom.xml")).content().doesNotContain("<artifactId>quarkus-rest</artifactId>");
+        assertThat(Files.exists(project.resolve("src/main/java/com/example/PriceResource.java"))).isEqualTo(hasRest);
 
         // when its tests run
         String log = test(project);
 
         // then they pass, and the extension has logged one line beside the audit log of the writes
-        assertThat(log).contains("in com.example.PriceResourceTest", "Tests run: 3, Failures: 0, Errors: 0, Skipped: 0",
+        assertThat(log).contains("in com.example.PricesTest", "Tests run: 3, Failures: 0, Errors: 0, Skipped: 0",
                 "BUILD SUCCESS");
         assertThat(log.lines()).filteredOn(it -> it.contains("INFO  [" + GROUP + "]")).singleElement().asString()
                 .contains("RAFTCFG01261");

@@ -2,8 +2,10 @@ package io.quarkiverse.raftconfig.rest.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 
@@ -51,14 +53,17 @@ class ExtensionMetadataTest {
     }
 
     @Test
-    void bothAreListedWithTheSameCodestart() throws IOException {
-        JsonNode core = metadata(ConfigStore.class).path("metadata");
-        JsonNode withApi = metadata(ApiResource.class).path("metadata");
-
-        assertThat(core.path("unlisted").asBoolean()).isFalse();
-        assertThat(withApi.path("unlisted").asBoolean()).isFalse();
-        assertThat(core.path("codestart").path("name").asText()).isEqualTo("raft-config");
-        assertThat(withApi.path("codestart")).isEqualTo(core.path("codestart"));
+    void theCatalogListsOnlyTheStarters() throws IOException {
+        assertThat(metadata(ConfigStore.class).path("metadata").path("unlisted").asBoolean()).isTrue();
+        assertThat(metadata(ApiResource.class).path("metadata").path("unlisted").asBoolean()).isTrue();
+        for (String starter : List.of("embedded", "client")) {
+            JsonNode listed = new YAMLMapper()
+                    .readTree(new File("../../starters/" + starter + "/src/main/resources/META-INF/quarkus-extension.yaml"))
+                    .path("metadata");
+            assertThat(listed.path("unlisted").asBoolean()).isFalse();
+            assertThat(listed.path("codestart").path("name").asText()).isEqualTo("raft-config");
+            assertThat(listed.path("cli-plugins").path(0).asText()).startsWith("raft-config: ");
+        }
     }
 
     @Test

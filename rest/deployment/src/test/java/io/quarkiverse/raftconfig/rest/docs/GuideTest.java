@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,12 +25,11 @@ import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
 
 /**
- * Runs the commands of the guides to the HTTP API and to the embedded store, in an application with their class. Compares the
- * responses with those that they show, in which {@code "…"} stands for any value. Only blocks of {@code shell} are run.
+ * Runs the commands of the guide to the HTTP API, in an application with its class. Compares the
+ * responses with those that it shows, in which {@code "…"} stands for any value. Only blocks of {@code shell} are run.
  */
 class GuideTest {
     private static final Path DOCS = Path.of("../../docs");
-    private static final List<String> PAGES = List.of("how-to/http.md", "how-to/embed.md");
     private static final Path SHOP = Path.of("src/test/java/io/quarkiverse/raftconfig/rest/docs/SaleResource.java");
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\n(.*?)```", Pattern.DOTALL);
     private static final String ANYTHING = "…";
@@ -126,13 +124,7 @@ class GuideTest {
     }
 
     private static List<Block> blocks() throws IOException {
-        List<Block> blocks = new ArrayList<>();
-        for (String name : PAGES) {
-            // Blocks in lists are indented.
-            BLOCK.matcher(page(name).replaceAll("(?m)^ {3}", "")).results()
-                    .forEach(it -> blocks.add(new Block(it.group(1), it.group(2))));
-        }
-        return blocks;
+        return BLOCK.matcher(page("how-to/http.md")).results().map(it -> new Block(it.group(1), it.group(2))).toList();
     }
 
     private static String page(String name) throws IOException {

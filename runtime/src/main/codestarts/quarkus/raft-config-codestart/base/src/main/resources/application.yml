@@ -1,5 +1,2 @@
-quarkus:
-  raft-config:
-    live: safe
 shop:
   discount-percent: 0

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.it.cluster.Orphans;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 
-/** The tour of the README, as a newcomer sees it. */
+/** The demo, as a newcomer sees it. */
 @Tag("processes")
 class DemoIT {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();

@@ -32,7 +32,8 @@ import io.quarkiverse.raftconfig.it.cluster.commands.Tutorial.Step;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 
 /**
- * Does what the tutorials and the README say, in a fresh copy of the project, and compares the output with the pages. There, a
+ * Does what the tutorials say in a fresh copy of the project, and what the README says in a {@link NewProject}, and compares
+ * the output with the pages. There, a
  * line {@code …} stands for any lines. The first tutorial builds what the others need.
  * <p>
  * {@code target/tutorials} has each command with its output. While you edit a page, {@code -Dtutorials.clone=DIRECTORY} keeps
@@ -51,6 +52,7 @@ class TutorialsIT {
             "(?<=started in )[\\d.]+s",
             "\\b[0-9a-f]{12,}\\b",
             "(?<=node-)[0-9a-f]+",
+            "(?<=^\\{\"leader\":\")[^\"]+(?=\",\"commitIndex\":\\d+})",
             "\\S+ on JVM \\(powered by Quarkus [\\d.]+\\)",
             "\\d+ HTTP requests on 1 route(?: \\(too few[^)]*\\))?",
             "\\d+ of \\d+ requests fail; before, \\d+ of \\d+",
@@ -118,28 +120,91 @@ class TutorialsIT {
         String members = Stream.of(1, 2, 3).map(it -> "orders-" + it + "=127.0.0.1:" + peers + it)
                 .collect(Collectors.joining(","));
 
-        follow("docs/tutorials/embed-the-store.md", Map.of("QUARKUS_RAFT_CONFIG_MEMBERS", members), Map.of(":808", ":" + http,
-                "port=808", "port=" + http, "port=742", "port=" + peers));
+        follow("docs/tutorials/embed-the-store.md", Map.of("QUARKUS_RAFT_CONFIG_MEMBERS", members),
+                Map.of(":808", ":" + http, "port=808", "port=" + http));
     }
 
     @Test
     @Order(5)
-    void theReadme() throws IOException {
-        follow("README.md", portsOfTheSample(), Map.of());
+    void theReadmeInANewProject(@TempDir Path directory) throws IOException {
+        Tutorial readme = Tutorial.read("README.md");
+        int http = threeFreePorts();
+        String members = readme.excerpts().get(2).replace(":742", ":" + threeFreePorts());
+
+        follow("README", readme, NewProject.write(directory, "quarkus-raft-config-embedded", members), onLoopback(),
+                Map.of(":808{", ":" + http + "{", ":8081", ":" + http + "1", ":8082", ":" + http + "2", ":8083",
+                        ":" + http + "3",
+                        "port=808", "port=" + http));
+
+        assertThat(directory.resolve("target/surefire-reports/shop.PriceTest.txt")).content()
+                .contains("Tests run: 1, Failures: 0");
+    }
+
+    @Test
+    @Order(6)
+    void theClientInANewProject(@TempDir Path directory) throws Exception {
+        Path project = NewProject.write(directory.resolve("shop"), "quarkus-raft-config-client", "");
+        String port = ports.get("8080");
+        String price = "curl -s localhost:" + port + "/price";
+        String jar = "java -jar target/quarkus-app/quarkus-run.jar";
+        try (Terminal terminal = new Terminal(project, transcript("client"), environment(onLoopback()))) {
+            // when a value is changed in dev mode, then the field has it, also after a reload
+            terminal.start("./mvnw quarkus:dev", it -> it.contains("Live Coding activated"));
+            assertThat(DevUi.put(port, "shop.discount-percent", "20")).containsPattern("changed\" ?: ?true");
+            assertThat(DevUi.put(port, "shop.discount-percent", "150")).containsPattern("changed\" ?: ?false");
+            assertThat(terminal.run(price).success()).isEqualTo("160 EUR\n");
+            terminal.run("sed -i.old s/EUR/USD/ src/main/java/shop/PriceResource.java").success();
+            soon().until(() -> terminal.run(price).output(), "160 USD\n"::equals);
+            terminal.interrupt();
+
+            // and its test passes, and its package has no MapDB
+            terminal.run("sed -i.old s/USD/EUR/ src/main/java/shop/PriceResource.java").success();
+            assertThat(terminal.run("./mvnw package").success()).contains("Tests run: 1, Failures: 0");
+            assertThat(project.resolve("target/quarkus-app/lib/main"))
+                    .isDirectoryNotContaining("regex:.*(mapdb|eclipse-collections|kotlin|guava|lz4)[^/]*");
+
+            // and it does not start without a store
+            assertThat(terminal.run(jar).failure(1)).contains("export QUARKUS_RAFT_CONFIG_FOLLOW=");
+            assertThat(project.resolve("data")).doesNotExist();
+
+            // when it follows one, then the field changes, and a wrong value is rejected
+            String printed = terminal.start("%s/store/run --no-build --port %s --followers-port %s --directory %s"
+                    .formatted(clone, ports.get("8090"), ports.get("7431"), directory.resolve("store")),
+                    it -> it.contains("Listening on"));
+            terminal.run(printed.lines().filter(it -> it.startsWith("export ")).collect(Collectors.joining("\n"))).success();
+            terminal.start(jar, it -> it.contains("Listening on"));
+            soon().until(
+                    () -> terminal.run("raft-config set shop.discount-percent 30 --app orders --await-all").exitCode() == 0);
+            assertThat(terminal.run("raft-config set shop.discount-percent 150 --app orders").failure(1)).contains("100");
+            assertThat(terminal.run(price).success()).isEqualTo("140 EUR\n");
+        }
+    }
+
+    private Map<String, String> onLoopback() {
+        return Map.of("QUARKUS_HTTP_HOST", "127.0.0.1", "QUARKUS_RAFT_CONFIG_PEER_HOST", "127.0.0.1", "QUARKUS_HTTP_PORT",
+                ports.get("8080"), "QUARKUS_HTTP_TEST_PORT", String.valueOf(Ports.free()));
+    }
+
+    /** Follows a page about the sample, in the clone. */
+    private void follow(String page, Map<String, String> variables, Map<String, String> replacements) throws IOException {
+        Tutorial tutorial = Tutorial.read(page);
+        String sample = withoutIndentation(sourcesOfTheSample());
+        assertThat(tutorial.excerpts()).filteredOn(it -> !sample.contains(withoutIndentation(it))).as("not in the sample")
+                .isEmpty();
+        follow(page.replaceAll(".*/|\\.md", ""), tutorial, clone, variables, replacements);
+    }
+
+    private static Path transcript(String name) throws IOException {
+        return Files.createTempDirectory(Files.createDirectories(Path.of("target/tutorials").toAbsolutePath()), name);
     }
 
     /** @param replacements give the commands of the page free ports */
-    private void follow(String page, Map<String, String> variables, Map<String, String> replacements) throws IOException {
-        Tutorial tutorial = Tutorial.read(page);
+    private void follow(String name, Tutorial tutorial, Path directory, Map<String, String> variables,
+            Map<String, String> replacements) throws IOException {
         SoftAssertions softly = new SoftAssertions();
-        String sample = withoutIndentation(sourcesOfTheSample());
-        tutorial.excerpts().forEach(it -> softly.assertThat(sample.contains(withoutIndentation(it)))
-                .as("the sample has%n%s", it).isTrue());
         assertThat(tutorial.steps()).hasSizeGreaterThan(5);
 
-        String name = page.replaceAll(".*/|\\.md", "");
-        Path files = Files.createTempDirectory(Files.createDirectories(Path.of("target/tutorials").toAbsolutePath()), name);
-        try (Terminal terminal = new Terminal(clone, files, environment(variables))) {
+        try (Terminal terminal = new Terminal(directory, transcript(name), environment(variables))) {
             for (Step step : tutorial.steps()) {
                 String commands = step.commands().replace(SHOWN_CLONE, clone.toString());
                 for (var replacement : replacements.entrySet()) {
@@ -225,7 +290,8 @@ class TutorialsIT {
 
     private static String sourcesOfTheSample() throws IOException {
         String pom = Files.readString(ROOT.resolve("examples/orders/pom.xml"));
-        StringBuilder sources = new StringBuilder(pom.replace("${raft-config.version}", element("<raft-config.version>", pom)));
+        StringBuilder sources = new StringBuilder(pom.replace("${raft-config.version}", element("<raft-config.version>", pom))
+                .replace("${raft-config.artifact}", element("<raft-config.artifact>", pom)));
         try (Stream<Path> files = Files.walk(ROOT.resolve("examples/orders/src"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 sources.append(Files.readString(file));

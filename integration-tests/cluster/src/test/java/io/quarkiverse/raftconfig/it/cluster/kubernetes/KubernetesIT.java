@@ -437,6 +437,33 @@ class KubernetesIT {
         deployed.stop();
     }
 
+    @Test
+    void aServiceWithOnlyTheEmbeddedArtifactSurvivesARollingUpdate() throws IOException {
+        // given its generated manifest, and the one Secret
+        Path packaged = Path.of(ThreeReplicas.required("cluster.embedded")).toAbsolutePath().resolveSibling("");
+        kubernetes.images("embedded", packaged);
+        KubernetesShop deployed = new KubernetesShop(kubernetes, "embedded");
+        deployed.addSecretsKeyAndAdminPassword();
+        deployed.apply(generated(packaged.resolveSibling(""), "embedded:1"));
+        deployed.awaitMembers(3, 0);
+        deployed.put("shop.discount-percent", "20");
+
+        try (ServiceWrites writes = deployed.writes()) {
+            // when it gets a new image under writes
+            writes.during("embedded: new image", () -> {
+                deployed.kubectl("set", "image", "statefulset/shop", "shop=embedded:2");
+                deployed.awaitReady();
+            });
+
+            // then no write is lost, and the new pods use the stored value
+            writes.assertNothingLost(deployed::written);
+        }
+        String service = "http://" + deployed.service("shop");
+        assertThat(deployed.curl(service + "/price")).isEqualTo("160 EUR");
+        assertThat(kubernetes.run("curl", "-s", service + "/raft-config/v1/status")).contains("unauthorized");
+        deployed.stop();
+    }
+
     private static Path manifests() throws IOException {
         Path copy = kubernetes.directory().resolve("k8s");
         Cluster.delete(copy);

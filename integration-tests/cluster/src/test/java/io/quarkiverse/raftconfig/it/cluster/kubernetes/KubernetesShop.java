@@ -24,6 +24,8 @@ final class KubernetesShop {
 
     private final Kubernetes kubernetes;
     private final String namespace;
+    private final String adminPassword = Cluster.secret();
+    private boolean logsIn;
 
     KubernetesShop(Kubernetes kubernetes, String namespace) {
         this.kubernetes = kubernetes;
@@ -31,6 +33,14 @@ final class KubernetesShop {
         kubectl("create", "namespace", namespace);
         kubectl("label", "namespace", namespace, "pod-security.kubernetes.io/enforce=restricted");
         kubectl("create", "secret", "generic", "shop-peers", "--from-literal=secret=" + Cluster.secret());
+    }
+
+    /** Adds the two optional secrets. From now on, requests log in as {@code admin}. */
+    void addSecretsKeyAndAdminPassword() {
+        kubectl("patch", "secret", "shop-peers", "-p",
+                "{\"stringData\": {\"secrets-key\": \"%s\", \"admin-password\": \"%s\"}}".formatted(Cluster.secret(),
+                        adminPassword));
+        logsIn = true;
     }
 
     String kubectl(String... arguments) {
@@ -52,7 +62,7 @@ final class KubernetesShop {
     }
 
     ServiceWrites writes() {
-        return new ServiceWrites(kubernetes, service());
+        return new ServiceWrites(kubernetes, service(), logsIn ? "admin:" + adminPassword : "");
     }
 
     ServiceReads reads() {
@@ -73,6 +83,9 @@ final class KubernetesShop {
         List<String> all = new ArrayList<>(
                 List.of("curl", "-s", "--fail", "--max-time", "10", "--retry", "10", "--retry-delay", "1",
                         "--retry-all-errors"));
+        if (logsIn) {
+            all.addAll(List.of("-u", "admin:" + adminPassword));
+        }
         all.addAll(Arrays.asList(arguments));
         return kubernetes.run(all.toArray(String[]::new));
     }

@@ -2,6 +2,7 @@ package org.acme;
 
 import static io.restassured.RestAssured.get;
 import static org.hamcrest.Matchers.containsString;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import jakarta.inject.Inject;
@@ -15,27 +16,30 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkus.test.junit.QuarkusTest;
 
 @QuarkusTest
-class PriceResourceTest {
+class PricesTest {
     // Beans get a new value a moment after it is stored, so a test waits for them.
     private static final WriteOptions AWAITING_BEANS = WriteOptions.DEFAULTS.awaitingBeans();
 
     @Inject
     ConfigStore store;
 
+    @Inject
+    Prices prices;
+
     @Test
     void aDiscountLowersThePrice() {
-        get("/price").then().body(containsString("200 EUR"));
+        assertEquals(200, prices.ofCoffeeMachine());
 
         store.put("shop.discount-percent", "20", AWAITING_BEANS);
 
-        get("/price").then().body(containsString("160 EUR"));
+        assertEquals(160, prices.ofCoffeeMachine());
     }
 
     @Test
     void aDiscountAbove100IsRejected() {
         assertThrows(Refused.class, () -> store.put("shop.discount-percent", "150"));
 
-        get("/price").then().body(containsString("200 EUR"));
+        assertEquals(200, prices.ofCoffeeMachine());
     }
 
     @Test

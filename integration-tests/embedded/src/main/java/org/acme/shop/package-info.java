@@ -1,0 +1,2 @@
+/** A service as the README shows it. */
+package org.acme.shop;
