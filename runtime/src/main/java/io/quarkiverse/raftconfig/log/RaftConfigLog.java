@@ -399,8 +399,9 @@ public interface RaftConfigLog extends BasicLogger {
     void otherPortListed(String nodeId, int port, String listed);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 1228, value = "Node %s has reached no leader, so the application starts with its last known values, of "
-            + "revision %d. It gets later changes when there is a leader. Those that are not live then need another restart.")
+    @Message(id = 1228, value = "Node %s could not reach a leader, so the application starts with the last known values "
+            + "(revision %d). It gets newer values when a leader is reachable. Properties that are not live then need another "
+            + "restart.")
     void startsWithoutCurrentValues(String nodeId, long revision);
 
     @LogMessage(level = Logger.Level.WARN)

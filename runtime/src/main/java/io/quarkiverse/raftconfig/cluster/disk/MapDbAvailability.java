@@ -5,8 +5,7 @@ public final class MapDbAvailability {
     /** A constant for the build of a native executable, which then leaves out the code that needs MapDB. */
     public static final boolean IS_MISSING = isMissing();
     public static final String HOW_TO_ADD = "This application was built without MapDB (org.mapdb:mapdb), which a member needs for "
-            + "its data directory. Build it with quarkus-raft-config-embedded instead of "
-            + "quarkus-raft-config-client, and without quarkus.class-loading.removed-artifacts or an exclusion of MapDB";
+            + "its data directory. Use quarkus-raft-config-embedded, and don't remove or exclude MapDB";
 
     private MapDbAvailability() {
     }

@@ -14,10 +14,11 @@ import io.quarkiverse.raftconfig.properties.state.TokenScope;
 /**
  * Validates the settings of followers, and of the nodes that serve them.
  *
+ * @param peerPort 0 if it is not known yet
  * @param profiles that are active
  * @param problems called with the name of each invalid setting and the reason
  */
-record FollowerSettingsValidator(RaftConfigSettings settings, PeerTls tls, List<String> profiles,
+record FollowerSettingsValidator(RaftConfigSettings settings, int peerPort, PeerTls tls, List<String> profiles,
         BiConsumer<String, String> problems) {
 
     private static final int FOLLOWERS_MAX = 100_000;
@@ -97,7 +98,7 @@ record FollowerSettingsValidator(RaftConfigSettings settings, PeerTls tls, List<
         int port = followers.port().orElse(0);
         if (port < 0 || port > 65_535) {
             problem("followers.port", "is \"" + port + "\"; allowed: a number from 0 to 65535");
-        } else if (port != 0 && port == settings.peer().port() && settings.follow().isEmpty()) {
+        } else if (port != 0 && port == peerPort && settings.follow().isEmpty()) {
             problem("followers.port",
                     "is the same as " + key("peer.port") + ". Set another port: followers need one of their own");
         }

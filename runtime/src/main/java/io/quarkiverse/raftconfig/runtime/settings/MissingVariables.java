@@ -33,22 +33,24 @@ final class MissingVariables {
 
     void addName() {
         String first = members.iterator().next().value();
-        add("Each replica has another of these names: " + members.stream().map(NodeId::value).collect(Collectors.joining(", ")),
+        add("Each replica needs a different one of these names: "
+                + members.stream().map(NodeId::value).collect(Collectors.joining(", ")),
                 "node-id", first);
         if (settings.dataDir().isEmpty()) {
-            add("Each replica needs a directory of its own, on a persistent disk", "data-dir", "data/" + first);
+            add("Each replica needs a directory of its own, on a persistent disk. The default is data/raft-config", "data-dir",
+                    "data/" + first);
         }
     }
 
     /** The optional secrets are offered only together with a required variable. */
-    void addSecrets(boolean needsPeerSecret, boolean hasHttpApi) {
+    void addSecrets(boolean needsPeerSecret, boolean needsAdminPassword) {
         if (needsPeerSecret && settings.peer().secret().isEmpty()) {
-            add("The same on all replicas. If others already run, use theirs", "peer.secret", NEW_SECRET);
+            add("The peer secret, the same on all replicas. If others already run, use theirs", "peer.secret", NEW_SECRET);
         }
         if (!lines.isEmpty() && settings.secrets().key().isEmpty()) {
             add("Optional, and the same on all replicas: encrypts stored secrets", "secrets.key", NEW_SECRET);
         }
-        if (!lines.isEmpty() && hasHttpApi && settings.adminPassword().isEmpty()) {
+        if (!lines.isEmpty() && needsAdminPassword) {
             add("Optional, and the same on all replicas: opens the HTTP API and the console for the user admin",
                     "admin-password", "$(openssl rand -hex 16)");
         }

@@ -90,6 +90,7 @@ public final class SettingsReader {
      * @throws ConfigurationException if a setting can't be used; it names each, and what is allowed
      */
     public static ValidatedSettings read(ConfigSourceContext context, LaunchMode launchMode) {
+        AdminPasswordSetting.requireReadable(context, launchMode);
         Set<String> listed = listed(context);
         return new SettingsReader(context, launchMode).checked(
                 mapped(context, RaftConfigSettings.class, "quarkus.raft-config", withElements(context, listed, names())),
@@ -131,7 +132,9 @@ public final class SettingsReader {
                     .withCustomizers(new QuarkusConfigBuilderCustomizer())
                     .withProfiles(profiles)
                     // An expression may refer to a source that is not there yet.
-                    .withSources(new ResolvedSource(names, it -> value(context, it) == null ? null : context.getValue(it)))
+                    .withSources(new ResolvedSource(names,
+                            it -> it.equals(AdminPasswordSetting.NAME) || value(context, it) == null ? null
+                                    : context.getValue(it)))
                     .withMapping(type, prefix)
                     .build();
             return config.getConfigMapping(type, prefix);
@@ -192,10 +195,12 @@ public final class SettingsReader {
         if (!tls.allowsPeers() && (members.size() > 1 || settings.join().isPresent())) {
             problem("peer.secret", "is not set. " + TlsSettings.REQUIRED);
         }
+        Integer peerPort = settings.peer().portFromMembers() && !isSet("peer.port") ? null : settings.peer().port();
         checkApplication(settings);
         checkJoining(settings);
         if (!ValidatedSettings.isOnItsOwn(launchMode, settings)) {
-            new FollowerSettingsValidator(settings, tls, context.getProfiles(), this::problem)
+            new FollowerSettingsValidator(settings, knownPort(peerPort, nodeId, members), tls, context.getProfiles(),
+                    this::problem)
                     .check(lacksFollow(settings));
         }
         if (ValidatedSettings.followsInDevMode(launchMode, settings) && settings.follow().isEmpty()) {
@@ -210,10 +215,6 @@ public final class SettingsReader {
         checkApplicationGlobs("names.application-approval", settings.names().applicationApproval().orElse(List.of()));
         checkSecrets(settings.secrets());
         settings.trials().acceptable().ifPresent(this::checkObjections);
-        if (!launchMode.isDevOrTest() && isUnresolved("admin-password")) {
-            problem("admin-password", "refers to a property or environment variable that is not set. Set it. If the password "
-                    + "itself has ${ in it, write $${ there");
-        }
         MissingVariables missing = new MissingVariables(settings, members.keySet());
         if (lacksFollow(settings)) {
             missing.addThoseOfFollower();
@@ -224,37 +225,52 @@ public final class SettingsReader {
             throw new ConfigurationException("The settings of quarkus.raft-config can't be used:\n  - "
                     + String.join("\n  - ", problems.values()) + missing.commands(), new TreeSet<>(problems.keySet()));
         }
-        Integer peerPort = settings.peer().portFromMembers() && !isSet("peer.port") ? null : settings.peer().port();
         return new ValidatedSettings(launchMode, nodeId, members, pods, peerPort, tls, dataDir(settings),
                 readiness(settings, tls), settings, seen, configured, TimeLimits.ofThisProcess());
     }
 
-    private boolean lacksFollow(RaftConfigSettings settings) {
-        return !launchMode.isDevOrTest() && settings.follow().isEmpty() && isBlank("follow");
+    /** The peer port; 0 if it depends on a name that only the data directory or the host has. */
+    private static int knownPort(@Nullable Integer peerPort, @Nullable NodeId nodeId, Map<NodeId, String> members) {
+        String listed = nodeId == null ? null : members.get(nodeId);
+        return peerPort != null ? peerPort : listed != null ? HostAndPort.parse(listed).port() : 0;
     }
 
-    /** Whether this is a member whose data directory is missing or empty. */
+    private boolean lacksFollow(RaftConfigSettings settings) {
+        if (launchMode.isDevOrTest() || settings.follow().isPresent() || !isBlank("follow")) {
+            return false;
+        }
+        // Quarkus records the default of quarkus-raft-config-client with the ordinal 0. That default only keeps the node from
+        // being a member, as best-effort does.
+        return !ValidatedSettings.isBestEffort(settings) || context.getValue(key("follow")).getConfigSourceOrdinal() > 0;
+    }
+
+    /** Whether this is a member whose data directory is missing, or is a new volume. */
     private boolean isNewMember(RaftConfigSettings settings) {
         Path directory = dataDir(settings);
         if (directory == null || ValidatedSettings.isFollower(launchMode, settings)) {
             return false;
         }
         String[] files = directory.toFile().list();
-        return files == null ? Files.notExists(directory) : files.length == 0;
+        return files == null ? Files.notExists(directory) : Stream.of(files).allMatch("lost+found"::equals);
     }
 
     /** {@code NodeStart} would find these problems too, but only at the next start. */
     private void checkNewMember(RaftConfigSettings settings, Set<NodeId> members, ConfiguredSettingNames configured,
             MissingVariables missing) {
-        boolean isNamed = settings.nodeId().isPresent()
-                || members.stream().anyMatch(it -> it.value().equals(System.getenv("HOSTNAME")));
-        if (!isNamed && !members.isEmpty() && settings.join().isEmpty() && settings.discovery().service().isEmpty()) {
+        String name = settings.nodeId().orElseGet(() -> System.getenv("HOSTNAME"));
+        boolean isUnlisted = !members.isEmpty() && settings.join().isEmpty() && settings.discovery().service().isEmpty()
+                && members.stream().noneMatch(it -> it.value().equals(name));
+        if (isUnlisted && settings.nodeId().isEmpty()) {
             problem("node-id", "is not set, so this node does not know which of " + key("members") + " it is");
+            missing.addName();
+        } else if (isUnlisted && !problems.isEmpty()) {
+            problem("node-id", "is not among " + key("members"));
             missing.addName();
         }
         if (!problems.isEmpty()) {
             configured.unknown().forEach(it -> problems.put(it, "There is no such setting: " + it + "."));
-            missing.addSecrets(problems.containsKey(key("peer.secret")), "true".equals(value(context, key("rest.enabled"))));
+            missing.addSecrets(problems.containsKey(key("peer.secret")),
+                    "true".equals(value(context, key("rest.enabled"))) && value(context, AdminPasswordSetting.NAME) == null);
         }
     }
 

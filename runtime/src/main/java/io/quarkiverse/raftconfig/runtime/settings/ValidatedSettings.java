@@ -123,7 +123,7 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
 
     /** Without white space at its ends, because a mounted file often ends with a line break. */
     public Optional<String> adminPassword() {
-        return mapping.adminPassword().map(String::strip).filter(it -> !it.isEmpty());
+        return Optional.ofNullable(initial.get(AdminPasswordSetting.NAME)).map(String::strip).filter(it -> !it.isEmpty());
     }
 
     public Keyring keyring() {

@@ -11,6 +11,9 @@ import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkus.runtime.LaunchMode;
@@ -30,6 +33,13 @@ class NewNodeSettingsTest {
                 .isEqualTo(7420);
     }
 
+    @Test
+    void followersCannotHaveThePortOfTheOwnEntry() {
+        assertThatThrownBy(() -> TestSettings.read(LaunchMode.TEST,
+                Map.of("members", MEMBERS, "peer.port-from-members", "true", "node-id", "b", "followers.port", "7422")))
+                .hasMessageContaining("followers.port is the same as");
+    }
+
     private static int peerPort(String self, Map<String, String> settings) {
         return TestSettings.read(LaunchMode.TEST, settings).withPeerPortOf(new NodeId(self)).peerPort();
     }
@@ -46,6 +56,15 @@ class NewNodeSettingsTest {
     }
 
     @Test
+    void aWrongNameOnANewVolumeIsInTheSameError(@TempDir Path volume) throws IOException {
+        Files.createDirectory(volume.resolve("lost+found"));
+
+        assertThatThrownBy(
+                () -> TestSettings.read(NORMAL, Map.of("members", MEMBERS, "data-dir", volume.toString(), "node-id", "z")))
+                .hasMessageContainingAll("node-id is not among", "export QUARKUS_RAFT_CONFIG_PEER_SECRET=");
+    }
+
+    @Test
     void aMemberWithDataIsNotToldToMakeNewSecrets(@TempDir Path directory) throws IOException {
         Files.createFile(directory.resolve("log"));
 
@@ -59,9 +78,17 @@ class NewNodeSettingsTest {
                 "export QUARKUS_RAFT_CONFIG_FOLLOW=", "export QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN=$(raft-config token create");
     }
 
-    @Test
-    void aPasswordThatQuarkusCannotReadIsNotShown() {
-        assertThatThrownBy(() -> TestSettings.read(NORMAL, Map.of("admin-password", "x${canary}")))
-                .hasMessageContaining("admin-password refers to").hasMessageNotContaining("canary");
+    @ParameterizedTest
+    @ValueSource(strings = { "x${canary}", "x${canary", "x${canary::y}z", "x${a:}canary${" })
+    void aPasswordThatQuarkusCannotReadIsNotShown(String password) {
+        assertThatThrownBy(() -> TestSettings.read(NORMAL, Map.of("admin-password", password)))
+                .hasMessageContaining("admin-password refers to").hasMessageNotContaining("canary").hasNoCause();
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "a$${x, a${x", "a$${x:}b, a${x:}b", "a$${x::y}b, a${x::y}b", "a$$$$b, a$$b", "a$b, a$b" })
+    void aPasswordIsExpandedOnce(String written, String meant) {
+        assertThat(TestSettings.read(NORMAL, Map.of(), Map.of("QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD", written)).adminPassword())
+                .contains(meant);
     }
 }

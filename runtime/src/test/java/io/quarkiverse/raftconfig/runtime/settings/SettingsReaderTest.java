@@ -91,7 +91,7 @@ class SettingsReaderTest {
         // In dev and test mode the nodes are on this machine.
         assertThat(read(LaunchMode.DEVELOPMENT, Map.of("members", THREE)).tls().plainText()).isTrue();
         // A cluster of one opens no port, and may not grow.
-        ValidatedSettings alone = read(LaunchMode.NORMAL, Map.of("members", "a=localhost:7420"));
+        ValidatedSettings alone = read(LaunchMode.NORMAL, Map.of("members", "a=localhost:7420", "node-id", "a"));
         assertThat(alone.tls().plainText()).isFalse();
         assertThat(alone.node().membership().peersAllowed()).isFalse();
     }
