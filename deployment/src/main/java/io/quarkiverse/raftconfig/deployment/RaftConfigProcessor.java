@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.deployment;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,7 +53,7 @@ import io.quarkus.deployment.builditem.ShutdownListenerBuildItem;
 import io.quarkus.deployment.logging.LoggingSetupBuildItem;
 import io.quarkus.deployment.metrics.MetricsCapabilityBuildItem;
 import io.quarkus.deployment.metrics.MetricsFactoryConsumerBuildItem;
-import io.quarkus.maven.dependency.ArtifactKey;
+import io.quarkus.deployment.pkg.builditem.CurateOutcomeBuildItem;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.quarkus.security.identity.CurrentIdentityAssociation;
 import io.quarkus.smallrye.health.deployment.spi.HealthBuildItem;
@@ -75,7 +74,7 @@ public final class RaftConfigProcessor {
         if (config.rest().enabled().orElse(false) && capabilities.isMissing(HTTP_API)) {
             throw new ConfigurationException(
                     "quarkus.raft-config.rest.enabled=true, but this application does not have the HTTP "
-                            + "API: replace the dependency quarkus-raft-config-core by quarkus-raft-config, or remove this setting.");
+                            + "API: add the dependency quarkus-raft-config, or remove this setting.");
         }
     }
 
@@ -147,11 +146,12 @@ public final class RaftConfigProcessor {
 
     /** Removes the signatures of MapDB's collections. Verifying them would take a fifth of a second at each start. */
     @BuildStep
-    void signatures(BuildProducer<RemovedResourceBuildItem> removed) {
-        for (String artifact : List.of("eclipse-collections", "eclipse-collections-api", "eclipse-collections-forkjoin")) {
-            removed.produce(new RemovedResourceBuildItem(ArtifactKey.of("org.eclipse.collections", artifact, "", "jar"),
-                    Set.of("META-INF/ECLIPSE_.SF", "META-INF/ECLIPSE_.RSA")));
-        }
+    void signatures(CurateOutcomeBuildItem application, BuildProducer<RemovedResourceBuildItem> removed) {
+        // Quarkus warns of an artifact that the application does not have.
+        application.getApplicationModel().getRuntimeDependencies().stream()
+                .filter(it -> it.getGroupId().equals("org.eclipse.collections"))
+                .forEach(it -> removed.produce(
+                        new RemovedResourceBuildItem(it.getKey(), Set.of("META-INF/ECLIPSE_.SF", "META-INF/ECLIPSE_.RSA"))));
     }
 
     @BuildStep

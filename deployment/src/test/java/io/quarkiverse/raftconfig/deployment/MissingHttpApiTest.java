@@ -14,7 +14,7 @@ class MissingHttpApiTest {
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
             .overrideConfigKey("quarkus.raft-config.rest.enabled", "true")
             .assertException(failure -> assertThat(failure).hasStackTraceContaining(
-                    "replace the dependency quarkus-raft-config-core by quarkus-raft-config"));
+                    "add the dependency quarkus-raft-config"));
 
     @Test
     void theBuildFails() {

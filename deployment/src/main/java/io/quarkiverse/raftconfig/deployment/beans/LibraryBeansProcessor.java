@@ -19,9 +19,8 @@ import io.quarkus.deployment.builditem.LiveReloadBuildItem;
 import io.quarkus.runtime.configuration.ConfigurationException;
 
 /**
- * Dev mode generates the classes for the beans of a library only once. If a reload would give such a bean another scope or
- * other
- * interceptors of this extension, this step asks for a restart. Otherwise the application would fail with a missing method.
+ * Dev mode generates the classes for the beans of a library only once. If a reload would change the scope of such a bean, or
+ * the interceptors that this extension gives it, this step asks for a restart. Otherwise a method would be missing.
  */
 public final class LibraryBeansProcessor {
     private static final String OWN_PACKAGE = ConfigScoped.class.getPackageName() + ".";

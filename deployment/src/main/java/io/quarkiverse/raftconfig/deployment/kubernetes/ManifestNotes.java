@@ -2,15 +2,16 @@ package io.quarkiverse.raftconfig.deployment.kubernetes;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarSource;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
 
 /** Tells the user of the build which Secret the generated pod of a member needs, and what it imposes on the application. */
 final class ManifestNotes {
+    private static final String GUIDE = "https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/how-to/kubernetes.md";
+
     private final String target;
     private final ApplicationWorkload workload;
     private final PodSpec pod;
@@ -27,10 +28,13 @@ final class ManifestNotes {
     /** Call it when the pod is complete. */
     String describe() {
         List<String> lines = new ArrayList<>(List.of(target + ".yml has a StatefulSet of members of quarkus-raft-config."));
-        requiredSecret().ifPresent(secret -> lines.addAll(List.of("Before you apply it for the first time, create its Secret:",
-                "  kubectl create secret generic " + secret + " --from-literal=secret=\"$(openssl rand -base64 32)\" "
-                        + "--from-literal=secrets-key=\"$(openssl rand -base64 32)\" "
-                        + "--from-literal=admin-password=\"$(openssl rand -hex 16)\"")));
+        List<SecretKeySelector> secrets = addedSecrets();
+        if (!secrets.isEmpty()) {
+            lines.add("Before you apply it for the first time, create its Secret:");
+            lines.add("  kubectl create secret generic " + secrets.get(0).getName() + secrets.stream()
+                    .map(it -> " --from-literal=" + it.getKey() + "=\"$(openssl rand -base64 32)\"")
+                    .collect(Collectors.joining()));
+        }
         List<String> restrictions = restrictions();
         if (!restrictions.isEmpty()) {
             lines.add("These limits apply to the whole application:");
@@ -39,12 +43,13 @@ final class ManifestNotes {
         return String.join("\n", lines);
     }
 
-    /** Empty if the application brings its own credentials. */
-    private Optional<String> requiredSecret() {
-        return workload.settings(written).has("peer.secret") ? Optional.empty()
-                : workload.settings(pod).inEnvironment("peer.secret").map(EnvVar::getValueFrom)
-                        .map(EnvVarSource::getSecretKeyRef).filter(it -> !Boolean.TRUE.equals(it.getOptional()))
-                        .map(SecretKeySelector::getName);
+    /** Without those that the application has configured itself. They are keys of one Secret. */
+    private List<SecretKeySelector> addedSecrets() {
+        PodSettings own = workload.settings(written);
+        return Stream.of("peer.secret", "secrets.key", "admin-password")
+                .filter(it -> !own.has(it) && !(it.equals("peer.secret") && own.has("peer.tls-configuration-name")))
+                .flatMap(it -> workload.settings(pod).inEnvironment(it).stream()).map(it -> it.getValueFrom().getSecretKeyRef())
+                .toList();
     }
 
     private List<String> restrictions() {
@@ -53,15 +58,17 @@ final class ManifestNotes {
         Long user = pod.getSecurityContext().getRunAsUser();
         if (written.getSecurityContext() == null && user != null) {
             restrictions
-                    .add("It runs as the user " + user + ". To change that, set " + settings + "security-context.run-as-user.");
+                    .add("It runs as the user " + user + ". To change that, set " + settings + "security-context.run-as-user, "
+                            + "and in the same group run-as-non-root=true and run-as-group=0.");
         }
         if (workload.container(written).getSecurityContext() == null) {
-            restrictions.add("Its root file system is read-only. To change that, give the container "
-                    + workload.container(pod).getName() + " a securityContext in src/main/kubernetes/" + target + ".yml.");
+            restrictions
+                    .add("Its root file system is read-only. To change that, write the container's whole securityContext into "
+                            + "src/main/kubernetes/" + target + ".yml, as " + GUIDE + " shows.");
         }
         pod.getVolumes().stream().filter(it -> !written.getVolumes().contains(it) && it.getEmptyDir() != null)
                 .forEach(it -> restrictions
-                        .add("Its /tmp holds at most " + it.getEmptyDir().getSizeLimit() + ". To change that, set "
+                        .add("Its /tmp holds at most " + it.getEmptyDir().getSizeLimit() + ". To remove that limit, set "
                                 + settings + "empty-dir-volumes=scratch and " + settings + "mounts.scratch.path=/tmp."));
         return restrictions;
     }

@@ -98,7 +98,9 @@ record MemberPod(ApplicationWorkload workload, PodSpec pod, PodSpec wanted) {
             secret.getValueFrom().getSecretKeyRef().setOptional(true);
         }
         own.add(secret);
-        Stream.of("peer.previous-secret", "secrets.key", "admin-password")
+        own.add(wanted.inEnvironment("peer.previous-secret").orElseThrow());
+        // With a new key in place of its own, the application could not read its secrets.
+        Stream.of("secrets.key", "admin-password").filter(it -> !own.has(it))
                 .forEach(it -> own.add(wanted.inEnvironment(it).orElseThrow()));
         // Only run-java.sh reads this one, and only if the options have no size for the heap.
         wanted.container().getEnv().stream().filter(it -> it.getName().equals("JAVA_MAX_MEM_RATIO")).forEach(own::add);

@@ -47,6 +47,14 @@ class WrittenManifestsTest {
     }
 
     @Test
+    void aKeyOfTheApplicationIsNotReplaced() {
+        PodSpec pod = pod(decorated(Map.of(SETTINGS + "secrets.key", "${OWN_KEY}"), set()));
+
+        assertThat(pod.getContainers().get(0).getEnv()).extracting(it -> it.getName())
+                .contains("QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD").doesNotContain("QUARKUS_RAFT_CONFIG_SECRETS_KEY");
+    }
+
+    @Test
     void aMountForTemporaryFilesStaysTheOnlyOne() {
         PodSpec pod = pod(decorated(withVolume("scratch", "/tmp/")));
 
