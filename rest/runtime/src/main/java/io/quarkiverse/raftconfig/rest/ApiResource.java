@@ -33,7 +33,7 @@ import io.quarkiverse.raftconfig.rest.applications.ApplicationRetirement;
 import io.quarkiverse.raftconfig.rest.applications.ApplicationTokens;
 import io.quarkiverse.raftconfig.rest.applications.DeployedValueViews;
 import io.quarkiverse.raftconfig.rest.applications.EffectiveValueReads;
-import io.quarkiverse.raftconfig.rest.applications.OwnNameCheck;
+import io.quarkiverse.raftconfig.rest.applications.EmbeddedStoreChecks;
 import io.quarkiverse.raftconfig.rest.applications.SchemaReads;
 import io.quarkiverse.raftconfig.rest.applications.TokenSettings;
 import io.quarkiverse.raftconfig.rest.cluster.ClusterOperations;
@@ -83,7 +83,7 @@ public class ApiResource {
     private final TimeLimits limits;
     private final MemoryBudget budget;
     private final OperationRunner runner;
-    private final OwnNameCheck ownName;
+    private final EmbeddedStoreChecks embedded;
     private final PropertyReads reads;
     private final PropertyWrites writes;
     private final RollbackOperations rollbacks;
@@ -118,7 +118,7 @@ public class ApiResource {
         this.limits = node.limits();
         this.budget = budget;
         this.runner = new OperationRunner(responses, new LargeResponseSender(intervals));
-        this.ownName = new OwnNameCheck(node, build);
+        this.embedded = new EmbeddedStoreChecks(node, build);
         this.reads = new PropertyReads(client);
         this.writes = new PropertyWrites(client, writeResponses);
         this.rollbacks = new RollbackOperations(writeResponses, client);
@@ -191,7 +191,7 @@ public class ApiResource {
     @Path("properties")
     @Access(right = Right.WRITE, body = BodyLimit.TRANSACTION)
     public Uni<Response> patch(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return runner.respond(callOf(uri, headers, context, sent), call -> writes.patch(ownName.checked(call)));
+        return runner.respond(callOf(uri, headers, context, sent), call -> writes.patch(embedded.checked(call)));
     }
 
     @GET
@@ -206,7 +206,7 @@ public class ApiResource {
     @Access(right = Right.WRITE, body = BodyLimit.VALUE)
     public Uni<Response> put(String name, UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
         return runner.respond(callOf(uri, headers, context, sent),
-                call -> writes.put(ownName.checked(call), call.stored(name)));
+                call -> writes.put(embedded.checked(call), call.stored(name)));
     }
 
     @DELETE
@@ -220,7 +220,7 @@ public class ApiResource {
     @Path("transactions")
     @Access(right = Right.WRITE, body = BodyLimit.TRANSACTION)
     public Uni<Response> transact(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return runner.respond(callOf(uri, headers, context, sent), call -> writes.transact(ownName.checked(call)));
+        return runner.respond(callOf(uri, headers, context, sent), call -> writes.transact(embedded.checked(call)));
     }
 
     @GET
@@ -312,7 +312,7 @@ public class ApiResource {
     @Path("import")
     @Access(right = Right.WRITE, body = BodyLimit.IMPORT)
     public Uni<Response> importFile(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
-        return runner.respond(callOf(uri, headers, context, sent), call -> files.importFile(ownName.checked(call)),
+        return runner.respond(callOf(uri, headers, context, sent), call -> files.importFile(embedded.checkedImport(call)),
                 ImportTextReport::ifWanted);
     }
 

@@ -1075,6 +1075,7 @@ paths:
             The profiles whose values in the file replace those without a profile, separated by commas. The last one wins, and the name
             of the `application` wins against all. Values of other profiles are ignored. With `application`, the default is `prod`, and the
             response is 400 if running instances read other values from the file. With neither parameter, names keep their profiles.
+            Only an embedded store accepts this parameter alone.
           schema: {type: string, maxLength: 255}
         - name: source
           in: query
@@ -2495,7 +2496,7 @@ components:
         With `applied`, wait until all reachable members and their followers have applied the write, and their beans, settings and live
         values use it, or until the timeout. The response lists the members that use the write (`appliedOn`), the others (`notYetOn`) and what has
         rejected a value (`rejectedBy`), and counts the followers. The write is done in either case. With the header
-        `Prefer: await-beans` instead of this parameter, the response waits for at most two seconds, and has only `rejectedBy`.
+        `Prefer: await-beans` instead of this parameter, the response waits for at most two seconds, and adds only `rejectedBy`.
       schema: {type: string, enum: [applied]}
     RaftConfigTrial:
       name: trial

@@ -26,8 +26,7 @@ import io.vertx.ext.web.RoutingContext;
 
 /**
  * Authenticates callers with the mechanism that the application has, unless {@link AdminLogin} has done so. It works with and
- * without
- * {@code quarkus.http.auth.proactive}.
+ * without {@code quarkus.http.auth.proactive}.
  */
 @Singleton
 public final class Authentication {

@@ -33,8 +33,8 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
  * store    %orders.a=2  %orders.b=4
  * </pre>
  *
- * With only the parameter {@code profile}, the store has them as shared properties, {@code a=2} and {@code b=4}. That is for an
- * embedded store. With neither parameter, the file has the names as they are stored.
+ * If a request names only profiles, the store has the values as shared properties, {@code a=2} and {@code b=4}. That is for an
+ * embedded store. If it names neither, the file has the names as they are stored.
  *
  * @param application null for shared properties
  * @param profiles whose values an import takes; the last one wins, as in {@code quarkus.profile}

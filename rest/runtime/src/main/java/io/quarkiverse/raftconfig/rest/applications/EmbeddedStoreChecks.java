@@ -7,21 +7,29 @@ import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
- * Rejects new values for the name that an embedded store shows for itself. Without the setting {@code application}, that is
- * only {@code quarkus.application.name}, and the application has no own properties.
+ * Checks the parameters that mean something else in an embedded store. Its application lacks the setting {@code application},
+ * so it has no own properties, although the status shows it under its {@code quarkus.application.name}.
  *
  * @param build of the application on this node
  */
-public record OwnNameCheck(Node node, ApplicationBuild build) {
-    /** Returns {@code call}, unless its parameter {@code application} is that name, and nobody else reads its properties. */
+public record EmbeddedStoreChecks(Node node, ApplicationBuild build) {
+    /** Returns {@code call}, unless it writes own properties of that application, and nobody else reads them. */
     public ApiCall checked(ApiCall call) {
         String name = build.application();
         if (node instanceof MemberNode member && name.equals(call.get("application")) && !build.has(name)
                 && member.applications().builds().stream().noneMatch(it -> it.has(name))
                 && node.state().visible().tokens().stream().noneMatch(it -> it.scope().application().equals(name))) {
             throw Problem.invalid("application", "names the application in which this store is embedded. That application has "
-                    + "no own properties, so the values would have no effect. Leave it out");
+                    + "no own properties, so the values would have no effect. Leave out this option");
         }
         return call;
+    }
+
+    /** In a store for several applications, a forgotten {@code application} would share the values of a file with all. */
+    public ApiCall checkedImport(ApiCall call) {
+        if (call.get("profile") != null && call.get("application") == null && build.has(build.application())) {
+            call.checks().addViolation("profile", "must be sent together with application");
+        }
+        return checked(call);
     }
 }
