@@ -277,7 +277,7 @@ public final class StoreClient {
 
     private CommandFailure withoutLeader(Request request, List<String> reasons) {
         List<String> lines = new ArrayList<>(reasons);
-        lines.add(0, "The store " + name + " answers, but has no leader. It has probably lost the majority of its members."
+        lines.add(0, "The store " + name + " has no leader. It has probably lost the majority of its members."
                 + (request.isRead() ? "" : " Nothing was changed."));
         lines.add("raft-config status shows the members. Until they are back, get, list and export work with --local.");
         return new CommandFailure(ExitCode.NOT_REACHABLE, lines, Json.MISSING);

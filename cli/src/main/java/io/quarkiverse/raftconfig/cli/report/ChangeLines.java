@@ -50,7 +50,8 @@ public final class ChangeLines {
             notes.add(REVEALED);
         }
         // An overridden value has no effect.
-        if (change.has("effect") && !change.has("shadowedBy")) {
+        boolean isOverridden = change.has("shadowedBy") && !change.has("inactiveProfile");
+        if (change.has("effect") && !isOverridden) {
             notes.add(effect(change));
         }
         List<String> users = change.list("usedBy").stream().map(it -> it.text("application")).distinct().toList();
@@ -63,7 +64,7 @@ public final class ChangeLines {
                         : "replaces the value from " + ValueFormat.source(it.text("source"))
                 : "replaces " + deployed(it) + " from " + ValueFormat.source(it.text("source")) + " in "
                         + it.text("application")));
-        if (change.has("shadowedBy")) {
+        if (isOverridden) {
             Json winner = change.at("shadowedBy");
             boolean isNamed = winner.text("source").equals("raft-config")
                     || ValueFormat.isLogFilter(winner, change.text("name"));

@@ -93,9 +93,7 @@ final class FailedStartsReport {
     }
 
     private static String options(String application, String prefix, @Nullable String store) {
-        return (prefix.equals(own(application)) ? " --app " + Shell.quoted(application) : " --prefix " + Shell.quoted(prefix))
-                + (store == null ? "" : " --store " + Shell.quoted(store));
+        return (prefix.equals(own(application)) ? Shell.option("--app", application) : Shell.option("--prefix", prefix))
+                + Shell.option("--store", store);
     }
-
-    /** People paste these commands into a shell, and others have chosen the names. */
 }

@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.cli.report;
 
 import org.jspecify.annotations.Nullable;
 
-/** Writes parts of commands that the user can paste. */
+/** Writes parts of commands. People paste them into a shell, and others have chosen the names in them. */
 final class Shell {
     private Shell() {
     }

@@ -94,7 +94,7 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
                 "message", remedies);
         report.warn("Not known", response.isTrue("othersUnknown") ? List.of(OTHERS_UNKNOWN) : List.of());
         report.warn("Not in use yet", ChangeUse.lateInstances(response));
-        report.add("To take the change back", changes.stream().filter(it -> it.has("hasFailed")).limit(1).toList(),
+        report.add("To take the change back", changes.stream().filter(WriteReport::isRepairedByUndo).limit(1).toList(),
                 it -> "  raft-config undo " + stored.text("revision") + Shell.option("--store", store)
                         + Shell.option("--app", application));
         List<Json> remaining = changes.stream().filter(it -> it.has("remaining")).map(it -> it.at("remaining")).toList();
@@ -144,6 +144,11 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
     /** The remedy for another object is to skip it, which has happened. */
     private static String codeWithRemedy(Json skipped) {
         return skipped.text("code").equals("file-has-other-object") ? "" : skipped.text("code");
+    }
+
+    /** Not if the same value was stored before. */
+    private static boolean isRepairedByUndo(Json change) {
+        return change.has("hasFailed") && !(change.has("old") && change.text("old").equals(change.text("value")));
     }
 
     private static boolean isShared(Json change) {

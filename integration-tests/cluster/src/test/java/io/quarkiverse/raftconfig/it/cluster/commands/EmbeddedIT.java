@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.it.cluster.commands;
 
-import java.util.Map;
-import io.quarkiverse.raftconfig.it.Ports;
 import static io.quarkiverse.raftconfig.it.cluster.fixtures.Operator.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.AfterAll;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
@@ -139,11 +139,13 @@ class EmbeddedIT {
         Files.writeString(HOME.resolve("own.properties"), "shop.discount-percent=7\n");
 
         for (String command : List.of("set shop.discount-percent 7 --await-all", "import own.properties --yes")) {
-            assertThat(run(command + " --app shop", 1)).contains("--app names the application in which", "Leave it out");
+            assertThat(run(command + " --app shop", 1)).contains("--app names the application in which",
+                    "Leave out this option");
         }
 
         // and one that was stored under that name is reported
-        assertThat(run("set %shop.shop.discount-percent 7 --await-all", 7)).contains("No running application uses");
+        assertThat(run("set %shop.shop.discount-percent 7 --await-all", 7)).contains("inactive profile",
+                "No running application uses");
         String status = soon().until(() -> run("status"), it -> it.contains("has properties for shop"));
         assertThat(status.lines()).filteredOn(it -> it.startsWith("shop ")).hasSize(1);
         run("unset shop.discount-percent --app shop");
