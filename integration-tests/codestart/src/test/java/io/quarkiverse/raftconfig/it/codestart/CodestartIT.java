@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.it.codestart;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +15,7 @@ import org.eclipse.aether.artifact.DefaultArtifact;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import io.quarkus.bootstrap.resolver.maven.MavenArtifactResolver;
 import io.quarkus.devtools.commands.CreateProject;
@@ -39,13 +39,15 @@ class CodestartIT {
     @ParameterizedTest
     @CsvSource({ "quarkus-raft-config-embedded, quarkus-arc, true", "quarkus-raft-config-client, quarkus-arc, false",
             "quarkus-raft-config-client, quarkus-resteasy, true" })
-    void aNewProjectPassesItsTests(String extension, String other, boolean hasRest, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+    void aNewProjectPassesItsTests(String extension, String other, boolean hasRest,
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
         // given a new project with the extension
         Path project = directory.resolve("shop");
         new CreateProject(
                 QuarkusProjectHelper.getProject(project, catalogWith(extension), BuildTool.MAVEN, new JavaVersion("17")))
-                .groupId("com.example").artifactId("shop").javaVersion("17").extensions(Set.of(GROUP + ":" + extension, "io.quarkus:" + other))
+                .groupId("com.example").artifactId("shop").javaVersion("17")
+                .extensions(Set.of(GROUP + ":" + extension, "io.quarkus:" + other))
                 .execute();
 
         assertThat(project.resolve("pom.xml")).content().doesNotContain("<artifactId>quarkus-rest</artifactId>");

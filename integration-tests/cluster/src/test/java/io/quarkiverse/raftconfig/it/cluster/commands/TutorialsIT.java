@@ -144,7 +144,7 @@ class TutorialsIT {
     @Order(6)
     void theClientInANewProject(@TempDir Path directory) throws Exception {
         Path project = NewProject.write(directory.resolve("shop"), "quarkus-raft-config-client", "");
-        String port = ports.get("8080");
+        String port = Objects.requireNonNull(ports.get("8080"));
         String price = "curl -s localhost:" + port + "/price";
         String jar = "java -jar target/quarkus-app/quarkus-run.jar";
         try (Terminal terminal = new Terminal(project, transcript("client"), environment(onLoopback()))) {
@@ -159,13 +159,17 @@ class TutorialsIT {
 
             // and its test passes, and its package has no MapDB
             terminal.run("sed -i.old s/USD/EUR/ src/main/java/shop/PriceResource.java").success();
-            assertThat(terminal.run("./mvnw package").success()).contains("Tests run: 1, Failures: 0");
+            assertThat(terminal.run("./mvnw package").success()).contains("Tests run: 1, Failures: 0")
+                    .doesNotContain("[WARNING] [io.quarkus");
             assertThat(project.resolve("target/quarkus-app/lib/main"))
                     .isDirectoryNotContaining("regex:.*(mapdb|eclipse-collections|kotlin|guava|lz4)[^/]*");
 
-            // and it does not start without a store
+            // and it starts without a store only if it is told to
             assertThat(terminal.run(jar).failure(1)).contains("export QUARKUS_RAFT_CONFIG_FOLLOW=");
             assertThat(project.resolve("data")).doesNotExist();
+            terminal.start("QUARKUS_RAFT_CONFIG_STARTUP_MODE=best-effort " + jar, it -> it.contains("Listening on"));
+            assertThat(terminal.run(price).success()).isEqualTo("200 EUR\n");
+            terminal.interrupt();
 
             // when it follows one, then the field changes, and a wrong value is rejected
             String printed = terminal.start("%s/store/run --no-build --port %s --followers-port %s --directory %s"
