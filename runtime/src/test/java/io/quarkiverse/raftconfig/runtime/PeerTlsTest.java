@@ -24,7 +24,7 @@ class PeerTlsTest {
 
     @Test
     void aSecretIsAllThatAClusterNeeds() {
-        PeerTls tls = tls(LaunchMode.NORMAL, Map.of("members", MEMBERS, "peer.secret", SECRET));
+        PeerTls tls = tls(LaunchMode.NORMAL, Map.of("members", MEMBERS, "node-id", "a", "peer.secret", SECRET));
 
         assertThat(tls.secret()).isEqualTo(SECRET);
         assertThat(tls.plainText()).isFalse();
@@ -40,7 +40,8 @@ class PeerTlsTest {
 
     @Test
     void aClusterThatMovesToTlsAcceptsBoth() {
-        PeerTls tls = tls(LaunchMode.NORMAL, Map.of("members", MEMBERS, "peer.secret", SECRET, "peer.insecure", "true"));
+        PeerTls tls = tls(LaunchMode.NORMAL,
+                Map.of("members", MEMBERS, "node-id", "a", "peer.secret", SECRET, "peer.insecure", "true"));
 
         assertThat(tls.hasCredentials()).isTrue();
         assertThat(tls.plainText()).isTrue();
