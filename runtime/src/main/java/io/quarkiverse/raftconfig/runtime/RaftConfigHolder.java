@@ -79,8 +79,9 @@ public final class RaftConfigHolder {
         return running().settings().application();
     }
 
+    /** Empty also while an AppCDS archive is created. */
     public static Optional<String> adminPassword() {
-        return running().settings().adminPassword();
+        return Optional.ofNullable(runningOrNull()).flatMap(node -> node.settings().adminPassword());
     }
 
     public static Optional<String> storeName() {
