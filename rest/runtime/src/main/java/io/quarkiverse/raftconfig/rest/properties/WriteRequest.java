@@ -120,8 +120,9 @@ public record WriteRequest(Caller caller, MemoryClaim memory, Await await, Set<W
         if (call.oneOf("await", "applied") != null) {
             return Await.APPLIED;
         }
-        boolean isPreferred = call.context().request().headers().getAll("Prefer").stream()
-                .flatMap(it -> Stream.of(it.split(",", -1))).anyMatch(it -> it.strip().equalsIgnoreCase("await-beans"));
+        String preferences = call.header("Prefer");
+        boolean isPreferred = preferences != null
+                && Stream.of(preferences.split(",", -1)).anyMatch(it -> it.strip().equalsIgnoreCase("await-beans"));
         return isPreferred ? Await.BRIEFLY : Await.NONE;
     }
 
