@@ -250,9 +250,11 @@ class ManifestsTest {
             ofShop.addAll(Manifests.fields(file.asText()));
         }
 
-        // The store has its own image and resources, and a longer pause before its stop.
+        // The store has its own image and resources, and a longer pause before its stop. Its key and its passwords are in
+        // Secrets of their own.
         assertThat(ofShop.stream().map(it -> it.replace("shop", "raft-config"))
-                .filter(it -> !it.matches(".*/(memory|cpu|image|preStop/exec/command/1)=.*")))
+                .filter(it -> !it.matches(".*/(memory|cpu|image|preStop/exec/command/1)=.*"))
+                .filter(it -> !it.matches(".*/QUARKUS_RAFT_CONFIG_(SECRETS_KEY/valueFrom|ADMIN_PASSWORD)/.*")))
                 .hasSizeGreaterThan(150).isSubsetOf(Manifests.fields("store/members.yaml"));
     }
 
