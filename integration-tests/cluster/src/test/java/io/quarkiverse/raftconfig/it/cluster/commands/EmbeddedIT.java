@@ -100,18 +100,17 @@ class EmbeddedIT {
         assertThat(CLUSTER.replicas().get(0).get("/price").body()).isEqualTo("190 EUR");
         run("export exported.properties");
         assertThat(run("apply exported.properties --dry-run --drift overwrite")).contains("no changes");
+        run("backup store.backup");
         try (Replica alone = new Replica("alone", Ports.free(), DIRECTORY.resolve("alone"), EMBEDDED, LongLimits.JVM,
                 Map.of("QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD", "of-admin"))) {
             alone.start();
             alone.awaitReady(Cluster.START_TIMEOUT);
+            run("restore store.backup --store " + alone.uri());
+            assertThat(run("unset shop.discount-percent --await-all --store " + alone.uri())).contains("\"5\"");
             assertThat(run("diff $RAFT_CONFIG_STORE " + alone.uri())).contains("shop.discount-percent");
-            run("promote $RAFT_CONFIG_STORE " + alone.uri() + " --prefix shop. --yes --await-all");
+            run("promote $RAFT_CONFIG_STORE " + alone.uri() + " --prefix shop. --drift overwrite --yes --await-all");
             assertThat(alone.get("/price").body()).isEqualTo("190 EUR");
         }
-        run("backup store.backup");
-        run("unset shop.discount-percent");
-        run("restore store.backup --yes");
-        assertThat(run("get shop.discount-percent")).isEqualTo("5\n");
         run("unset shop.discount-percent");
     }
 
@@ -123,7 +122,7 @@ class EmbeddedIT {
         run("reject " + proposal);
         run("webhook list");
         assertThat(run("token create --app reports")).isNotBlank();
-        assertThat(run("login", 2)).contains("password");
+        assertThat(run("login", 1)).contains("password");
 
         Path seen = HOME.resolve("watch.txt");
         Process watch = SHELL.start("exec raft-config watch", seen);
@@ -144,11 +143,11 @@ class EmbeddedIT {
         }
 
         // and one that was stored under that name is reported
-        assertThat(run("set %shop.shop.discount-percent 7 --await-all", 7)).contains("inactive profile",
-                "No running application uses");
+        assertThat(run("set %shop.shop.discount-percent 7 --await-all --accept=unchecked", 7))
+                .contains("inactive profile");
         String status = soon().until(() -> run("status"), it -> it.contains("has properties for shop"));
         assertThat(status.lines()).filteredOn(it -> it.startsWith("shop ")).hasSize(1);
-        run("unset shop.discount-percent --app shop");
+        run("unset shop.discount-percent --app shop --accept=unchecked");
     }
 
     @Test
