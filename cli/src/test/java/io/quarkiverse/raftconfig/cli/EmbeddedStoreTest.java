@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Without {@code --app}, the status tells whether a store is embedded. {@code EmbeddedIT} has a real one. */
+/** Without {@code --app}, the status shows whether a store is embedded. {@code EmbeddedIT} has a real one. */
 class EmbeddedStoreTest {
     @AutoClose
     private final FakeStore store = new FakeStore();

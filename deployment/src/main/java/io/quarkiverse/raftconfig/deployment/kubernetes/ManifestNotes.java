@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
 
-/** Tells the user of the build which Secret the generated pod of a member needs, and what it imposes on the application. */
+/** Describes for the build log which Secret the generated pod of a member needs, and what it imposes on the application. */
 final class ManifestNotes {
     private static final String GUIDE = "https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/how-to/kubernetes.md";
 

@@ -164,7 +164,7 @@ class TutorialsIT {
             assertThat(project.resolve("target/quarkus-app/lib/main"))
                     .isDirectoryNotContaining("regex:.*(mapdb|eclipse-collections|kotlin|guava|lz4)[^/]*");
 
-            // and it starts without a store only if it is told to
+            // and it starts without a store only with best-effort
             assertThat(terminal.run(jar).failure(1)).contains("export QUARKUS_RAFT_CONFIG_FOLLOW=");
             assertThat(project.resolve("data")).doesNotExist();
             terminal.start("QUARKUS_RAFT_CONFIG_STARTUP_MODE=best-effort " + jar, it -> it.contains("Listening on"));
