@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.ExtensionContext.Store;
+import org.junit.jupiter.api.extension.ExtensionContext.StoreScope;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
@@ -30,8 +32,14 @@ final class Chromium implements AutoCloseable {
     }
 
     static Browser browser(ExtensionContext context) {
-        return context.getRoot().getStore(Namespace.GLOBAL).computeIfAbsent(Chromium.class, it -> new Chromium(program()),
-                Chromium.class).browser;
+        return ofThisJvm(context).computeIfAbsent(Chromium.class, it -> new Chromium(program()), Chromium.class).browser;
+    }
+
+    /**
+     * With several JVMs, Failsafe runs each class by itself. So the store of the root context would last for only one class.
+     */
+    static Store ofThisJvm(ExtensionContext context) {
+        return context.getStore(StoreScope.LAUNCHER_SESSION, Namespace.GLOBAL);
     }
 
     /** Fails if no browser is installed: Maven would not show why a whole class was skipped. */

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 
 import com.microsoft.playwright.Browser;
 
@@ -18,7 +17,6 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /** Gives tests {@link Nodes} that all run, and browsers of several users. */
 final class Console implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback {
-    private static final Namespace NAMESPACE = Namespace.create(Console.class);
 
     private final List<Visitor> visitors = new ArrayList<>();
     private @Nullable Nodes nodes;
@@ -27,7 +25,7 @@ final class Console implements BeforeAllCallback, BeforeEachCallback, AfterEachC
     @Override
     public void beforeAll(ExtensionContext context) {
         browser = Chromium.browser(context);
-        nodes = context.getRoot().getStore(NAMESPACE).computeIfAbsent(Nodes.class, it -> new Nodes(), Nodes.class);
+        nodes = Chromium.ofThisJvm(context).computeIfAbsent(Nodes.class, it -> new Nodes(), Nodes.class);
     }
 
     @Override
