@@ -47,11 +47,18 @@ public sealed interface FeedFrame {
      * @param known the state that the follower has of this cluster; null for none
      * @param readsCauses whether steps may begin with the causes of revisions, and may come as a {@link Skip}; false for
      *        earlier versions
+     * @param readsIntervals whether an {@link Alive} may have an interval; false for earlier versions
+     * @param skipsAhead whether the first step should merge all revisions that the follower lacks. Earlier versions ignore it
      */
-    record Resume(ClusterId cluster, @Nullable ResumePoint known, boolean readsCauses) implements FeedFrame {
-
+    record Resume(ClusterId cluster, @Nullable ResumePoint known, boolean readsCauses, boolean readsIntervals,
+            boolean skipsAhead) implements FeedFrame {
         public Resume(ClusterId cluster, @Nullable ResumePoint known) {
-            this(cluster, known, true);
+            this(cluster, known, true, true, false);
+        }
+
+        /** As an earlier version sends it. */
+        public Resume(ClusterId cluster, @Nullable ResumePoint known, boolean readsCauses) {
+            this(cluster, known, readsCauses, false, false);
         }
     }
 
@@ -195,10 +202,12 @@ public sealed interface FeedFrame {
      * @param updatesCensus whether the source applies each {@link Report} to the last {@link Census}. Earlier versions don't
      * @param leadership null if it is the same as before on this link, where it begins as {@link Leadership#UNKNOWN}. So an
      *        idle link does not carry it. Earlier versions never send it
+     * @param intervalMillis since the source has sent the one before; 0 if that is not known. The follower learns from it how
+     *        long this one was in transit
      */
     record Alive(ClusterId cluster, long revision, long hash, long lastApplied, long ageMillis,
             List<Long> path, List<ClusterId> formerClusters, boolean updatesCensus,
-            @Nullable Leadership leadership) implements FeedFrame {
+            @Nullable Leadership leadership, long intervalMillis) implements FeedFrame {
         public Alive {
             path = List.copyOf(path);
             formerClusters = List.copyOf(formerClusters);
@@ -207,6 +216,16 @@ public sealed interface FeedFrame {
         public Alive(ClusterId cluster, long revision, long hash, long lastApplied, long ageMillis, List<Long> path,
                 List<ClusterId> formerClusters, boolean updatesCensus) {
             this(cluster, revision, hash, lastApplied, ageMillis, path, formerClusters, updatesCensus, null);
+        }
+
+        public Alive(ClusterId cluster, long revision, long hash, long lastApplied, long ageMillis, List<Long> path,
+                List<ClusterId> formerClusters, boolean updatesCensus, @Nullable Leadership leadership) {
+            this(cluster, revision, hash, lastApplied, ageMillis, path, formerClusters, updatesCensus, leadership, 0);
+        }
+
+        Alive after(long millis) {
+            return new Alive(cluster, revision, hash, lastApplied, ageMillis, path, formerClusters, updatesCensus, leadership,
+                    millis);
         }
     }
 

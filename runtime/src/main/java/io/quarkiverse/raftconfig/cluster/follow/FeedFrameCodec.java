@@ -57,6 +57,8 @@ public final class FeedFrameCodec {
     private static final int WITH_EVERYWHERE = 5;
     /** The version of the frames of a trial with accepted objections, an outcome, or what its instances have counted. */
     private static final int WITH_COMPARISON = 4;
+    /** The version of a sign of life with its interval. Earlier versions can't read it, because its leadership is optional. */
+    private static final int WITH_INTERVAL = 4;
     /** A node of an earlier version announces so many builds besides its own, and leaves out the others without a sign. */
     private static final int FORMER_BUILDS_MAX = 31;
     private static final long TIMEOUT_MILLIS_MAX = 86_400_000;
@@ -120,9 +122,12 @@ public final class FeedFrameCodec {
                 if (it.readsCauses()) {
                     out.flag(true);
                 }
+                if (it.readsIntervals()) {
+                    out.flag(it.skipsAhead());
+                }
             }, (in, version) -> new FeedFrame.Resume(FieldCodec.readClusterId(in),
                     in.optional(from -> new ResumePoint(from.natural(), from.i64(), from.natural())),
-                    version >= EXTENDED && in.flag()))
+                    version >= EXTENDED && in.flag(), version >= EXTENDED_AGAIN, version >= EXTENDED_AGAIN && in.flag()))
             .add(3, FeedFrame.Report.class, (out, it) -> out.i64(it.followers()).i64(it.lowestRevision()),
                     in -> new FeedFrame.Report(in.natural(), in.natural()))
             .add(4, FeedFrame.Ask.class,
@@ -147,9 +152,8 @@ public final class FeedFrameCodec {
             }, in -> new FeedFrame.Rejected())
             .add(15, FeedFrame.Starts.class, FeedFrameCodec::write, FeedFrameCodec::starts)
             .add(16, FeedFrame.Skip.class,
-                    (out, it) -> out.bytes(it.step()).field(it.alive(), FeedFrameCodec::writeFirstVersion)
-                            .flag(it.alive().updatesCensus()),
-                    in -> new FeedFrame.Skip(in.bytes(), alive(in, EXTENDED)));
+                    FeedFrameCodec::write, (in, version) -> new FeedFrame.Skip(in.bytes(),
+                            alive(in, EXTENDED).after(version < EXTENDED ? 0 : in.count(0))));
 
     private FeedFrameCodec() {
     }
@@ -201,7 +205,10 @@ public final class FeedFrameCodec {
             return EXTENDED_AGAIN;
         } else if (frame instanceof FeedFrame.Ask ask && (hasSecretValues(ask.request()) || hasCause(ask.request()))) {
             return EXTENDED_AGAIN;
-        } else if (frame instanceof FeedFrame.Alive alive && alive.leadership() != null) {
+        } else if (frame instanceof FeedFrame.Alive alive && alive.intervalMillis() > 0) {
+            return WITH_INTERVAL;
+        } else if ((frame instanceof FeedFrame.Alive alive && alive.leadership() != null)
+                || (frame instanceof FeedFrame.Resume resume && resume.readsIntervals())) {
             return EXTENDED_AGAIN;
         }
         return isExtended(frame) ? EXTENDED : 1;
@@ -259,6 +266,8 @@ public final class FeedFrameCodec {
             return resume.readsCauses();
         } else if (frame instanceof FeedFrame.Alive alive) {
             return alive.updatesCensus();
+        } else if (frame instanceof FeedFrame.Skip skip) {
+            return skip.alive().intervalMillis() > 0;
         } else if (frame instanceof FeedFrame.Try request) {
             return request.about() != null;
         } else if (frame instanceof FeedFrame.Starts starts) {
@@ -422,6 +431,9 @@ public final class FeedFrameCodec {
         if (version(alive) >= EXTENDED) {
             out.flag(alive.updatesCensus());
         }
+        if (alive.intervalMillis() > 0) {
+            out.i32((int) alive.intervalMillis()).flag(leadership != null);
+        }
         if (leadership != null) {
             out.optional(leadership.leader(), FieldCodec::writeNodeId).i64(leadership.term()).i32(leadership.voters())
                     .i32(leadership.reachableVoters());
@@ -429,10 +441,27 @@ public final class FeedFrameCodec {
     }
 
     private static FeedFrame.Alive alive(ByteReader in, int version) {
-        return new FeedFrame.Alive(FieldCodec.readClusterId(in), in.natural(), in.i64(), in.natural(), in.natural(),
-                in.all(8, ByteReader::i64), in.all(16, FieldCodec::readClusterId), version >= EXTENDED && in.flag(),
-                version < EXTENDED_AGAIN ? null
-                        : new Leadership(in.optional(FieldCodec::readNodeId), in.natural(), in.count(0), in.count(0)));
+        ClusterId cluster = FieldCodec.readClusterId(in);
+        long revision = in.natural();
+        long hash = in.i64();
+        long lastApplied = in.natural();
+        long ageMillis = in.natural();
+        List<Long> path = in.all(8, ByteReader::i64);
+        List<ClusterId> formerClusters = in.all(16, FieldCodec::readClusterId);
+        boolean updatesCensus = version >= EXTENDED && in.flag();
+        long intervalMillis = version < WITH_INTERVAL ? 0 : in.count(0);
+        boolean hasLeadership = version < WITH_INTERVAL ? version == EXTENDED_AGAIN : in.flag();
+        Leadership leadership = !hasLeadership ? null
+                : new Leadership(in.optional(FieldCodec::readNodeId), in.natural(), in.count(0), in.count(0));
+        return new FeedFrame.Alive(cluster, revision, hash, lastApplied, ageMillis, path, formerClusters, updatesCensus,
+                leadership, intervalMillis);
+    }
+
+    private static void write(ByteWriter out, FeedFrame.Skip skip) {
+        out.bytes(skip.step()).field(skip.alive(), FeedFrameCodec::writeFirstVersion).flag(skip.alive().updatesCensus());
+        if (isExtended(skip)) {
+            out.i32((int) skip.alive().intervalMillis());
+        }
     }
 
     private static void write(ByteWriter out, FeedFrame.Starts starts) {

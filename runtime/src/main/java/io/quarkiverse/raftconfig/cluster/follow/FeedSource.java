@@ -27,6 +27,11 @@ final class FeedSource {
     long confirmedAtMillis;
     /** When it last sent a frame. */
     long receivedAtMillis;
+    /** When it has sent its last sign of life. That may have waited behind steps, in the buffers of a slow link. */
+    private long sentAtMillis;
+    /** When this node last had the revision that the source had announced. */
+    long inLineAtMillis;
+    boolean hasSentStep;
     List<Long> path = List.of();
     boolean updatesCensus;
     Leadership leadership = Leadership.UNKNOWN;
@@ -34,6 +39,7 @@ final class FeedSource {
     FeedSource(long link, long dialledAtMillis, String address, List<String> group) {
         this.link = link;
         this.dialledAtMillis = dialledAtMillis;
+        this.inLineAtMillis = dialledAtMillis;
         this.address = address;
         this.group = group;
     }
@@ -54,9 +60,13 @@ final class FeedSource {
         boolean isOther = !alive.cluster().equals(cluster);
         if (isOther) {
             decoder = new DeltaDecoder();
+            hasSentStep = false;
         }
+        // One percent more, because the two clocks may run at different speeds.
+        sentAtMillis = alive.intervalMillis() == 0 ? now
+                : Math.min(now, sentAtMillis + alive.intervalMillis() + alive.intervalMillis() / 100);
         if (!isBehind || cluster == null) {
-            confirmedAtMillis = now - alive.ageMillis();
+            confirmedAtMillis = sentAtMillis - alive.ageMillis();
         }
         cluster = alive.cluster();
         receivedAtMillis = now;
@@ -67,5 +77,10 @@ final class FeedSource {
             leadership = alive.leadership();
         }
         return isOther;
+    }
+
+    /** Whether the step that has just arrived shows that the link can't keep up. */
+    boolean hasBacklog(long now) {
+        return now - Math.min(sentAtMillis, inLineAtMillis) > FeedTiming.BACKLOG_MILLIS_MAX;
     }
 }

@@ -11,6 +11,10 @@ public final class FeedTiming {
     /** A follower with a standby link leaves a source that has sent nothing for so long. */
     static final long SILENCE_MILLIS = 5_000;
 
+    /** A follower skips ahead if its link delays the changes for so long. */
+    static final long BACKLOG_MILLIS_MAX = 7_000;
+    /** How long a standby link may take to answer before the follower also dials. The delay is random, up to twice as long. */
+    static final long STANDBY_ANSWER_MILLIS = 300;
     /** The longest time between two reports. A source closes a link that is silent for {@link #AGE_MILLIS_MAX}. */
     static final long REPORT_MILLIS_MAX = 7_000;
 

@@ -35,7 +35,11 @@ public record FollowEffects(List<Close> close, List<Dial> dial, List<Send> send,
         FORMER_CLUSTER,
         /** It has an earlier state than the present source. */
         BEHIND,
-        /** It has the same revision with other properties. */
+        /** The store has gone back to an earlier state, so this node asks for a whole one. */
+        RESTORED,
+        /** Its link is too slow for each revision, so this node asks for a merged step. */
+        SLOW,
+        /** It has the same revision with other properties, although it has sent them. */
         DIFFERENT,
         /** It has sent a step that can't be read or applied. */
         MALFORMED,

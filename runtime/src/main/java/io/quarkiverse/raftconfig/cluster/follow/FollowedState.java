@@ -13,7 +13,12 @@ import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 
-/** The state of a follower. Applies the frames of the source, and publishes each result to the followers of this node. */
+/**
+ * The state of a follower. Applies the frames of the source, and publishes each result to the followers of this node.
+ * <p>
+ * If the volumes of a store are restored from a snapshot, the same cluster uses its revisions a second time. So a source with
+ * an earlier revision may only lag, or may have gone back. A linearizable read decides that: see {@link #onRead}.
+ */
 final class FollowedState {
     /** A tree is never this deep, so a source with a longer path is in a ring. */
     private static final int PATH_MAX = 32;
@@ -25,6 +30,16 @@ final class FollowedState {
      * started could follow a cluster that was replaced.
      */
     private final Set<ClusterId> formerClusters = new LinkedHashSet<>();
+
+    private Standing standing = Standing.TRUSTED;
+
+    private enum Standing {
+        TRUSTED,
+        /** The source has an earlier revision, or the same one with other properties. */
+        DOUBTED,
+        /** The store has gone back, so any of its states is better than this one. */
+        OBSOLETE
+    }
 
     /** @param self the id of this node in paths */
     FollowedState(long self, FeedProtocol feedProtocol) {
@@ -42,6 +57,33 @@ final class FollowedState {
         return feedProtocol.feedStatus();
     }
 
+    /** False while the revision of this node may mean other values than the same revision in the store. */
+    boolean isTrusted() {
+        return standing == Standing.TRUSTED;
+    }
+
+    /** Whether a read has to decide on the state of this node, because the source has an earlier revision. */
+    boolean needsRead(FeedFrame.Alive alive) {
+        return standing == Standing.DOUBTED && isAheadOf(alive);
+    }
+
+    /**
+     * Returns why this node must leave the source; null if it can stay.
+     *
+     * @param shown what this node has shown when a linearizable read began
+     * @param read the result, which has every revision that was committed before
+     */
+    @Nullable
+    Reason onRead(FeedStatus shown, ClusterRevision read) {
+        FeedStatus status = Objects.requireNonNull(status());
+        if (standing != Standing.DOUBTED || !read.cluster().equals(shown.cluster())
+                || status.state().repairs() != shown.state().repairs()) {
+            return null;
+        }
+        standing = read.revision() < shown.state().revision() ? Standing.OBSOLETE : Standing.TRUSTED;
+        return standing == Standing.OBSOLETE ? Reason.RESTORED : null;
+    }
+
     /** Whether this node has no state, or an earlier one of this cluster. */
     boolean lacks(ClusterId cluster, long revision) {
         FeedStatus status = status();
@@ -51,14 +93,17 @@ final class FollowedState {
     /** Whether this node has a later state of the same cluster than the sender of {@code alive}. */
     boolean isAheadOf(FeedFrame.Alive alive) {
         FeedStatus status = status();
-        return status != null && status.cluster().equals(alive.cluster()) && alive.revision() < status.state().revision();
+        return status != null && status.cluster().equals(alive.cluster()) && alive.revision() < status.state().revision()
+                && standing != Standing.OBSOLETE;
     }
 
-    /** Null if this node has no state of this cluster. */
+    /** Null if this node has no state of this cluster from which the source could continue. */
     @Nullable
     ResumePoint resumePoint(ClusterId cluster) {
         FeedStatus status = status();
-        return status != null && status.cluster().equals(cluster) ? ResumePoint.of(status.state()) : null;
+        return status != null && status.cluster().equals(cluster) && standing != Standing.OBSOLETE
+                ? ResumePoint.of(status.state())
+                : null;
     }
 
     static boolean isAged(FeedFrame.Alive alive) {
@@ -94,11 +139,17 @@ final class FollowedState {
             return null;
         }
         PublishedState state = status.state();
-        if (state.revision() != alive.revision()) {
-            show(source, state, status.confirmedAtMillis());
-        } else if (state.propertiesHash() != alive.hash()) {
+        boolean isDifferent = state.revision() == alive.revision() && state.propertiesHash() != alive.hash();
+        if (isDifferent && source.hasSentStep) {
             return Reason.DIFFERENT;
+        } else if (isDifferent || state.revision() != alive.revision() || standing == Standing.OBSOLETE) {
+            // A source with other properties sends a whole state by itself, because it does not know the resume point.
+            if (standing == Standing.TRUSTED && (isDifferent || isAheadOf(alive))) {
+                standing = Standing.DOUBTED;
+            }
+            show(source, state, status.confirmedAtMillis());
         } else {
+            standing = Standing.TRUSTED;
             show(source, alive.lastApplied() > state.lastApplied() ? state.appliedUpTo(alive.lastApplied()) : state,
                     Math.max(status.confirmedAtMillis(), source.confirmedAtMillis));
         }
@@ -118,10 +169,13 @@ final class FollowedState {
     }
 
     private @Nullable Reason apply(FeedSource source, PublishedState next, @Nullable FeedStatus status) {
+        source.hasSentStep = true;
         if (status == null || !status.cluster().equals(source.cluster)) {
             if (status != null) {
                 formerClusters.add(status.cluster());
             }
+            show(source, next, source.confirmedAtMillis);
+        } else if (standing == Standing.OBSOLETE) {
             show(source, next, source.confirmedAtMillis);
         } else if (next.revision() < status.state().revision()) {
             return Reason.BEHIND;
@@ -131,6 +185,7 @@ final class FollowedState {
             show(source, next, isConfirmed ? Math.max(status.confirmedAtMillis(), source.confirmedAtMillis)
                     : status.confirmedAtMillis());
         }
+        standing = Standing.TRUSTED;
         return null;
     }
 

@@ -53,6 +53,7 @@ final class FollowerFeed {
     /** Whether its link was a standby link before. */
     boolean wasStandby;
     private boolean readsSkips;
+    private boolean readsIntervals;
     /** Null unless this node will never serve the follower. */
     private @Nullable Long refusedAtMillis;
     /** Waits for the first sign of life, because the follower would take an earlier referral for a refusal. */
@@ -120,11 +121,12 @@ final class FollowerFeed {
             cluster = status.cluster();
         }
         confirmedAtMillis = status.confirmedAtMillis();
+        long intervalMillis = readsIntervals ? Math.max(1, now - aliveAtMillis) : 0;
         aliveAtMillis = now;
         Leadership changed = status.leadership().equals(leadership) ? null : status.leadership();
         leadership = status.leadership();
         return new FeedFrame.Alive(status.cluster(), state.revision(), state.propertiesHash(), state.lastApplied(),
-                Math.max(0, now - confirmedAtMillis), status.path(), status.formerClusters(), true, changed);
+                Math.max(0, now - confirmedAtMillis), status.path(), status.formerClusters(), true, changed, intervalMillis);
     }
 
     private boolean begin(DeltaEncoder current, PublishedState state) {
@@ -144,6 +146,10 @@ final class FollowerFeed {
             encoder = new DeltaEncoder(filter != null, resume.readsCauses());
             resumePoint = resume.known();
             readsSkips = resume.readsCauses();
+            readsIntervals = resume.readsIntervals();
+            if (resume.skipsAhead()) {
+                encoder.mergeNextStep();
+            }
         }
     }
 

@@ -18,12 +18,19 @@ import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
  * </ul>
  */
 public final class FollowerProtocol {
+    /** Of the read that decides whether the store has gone back. The application's requests have positive ids. */
+    private static final ReturnAddress OWN_READ = new ReturnAddress(ReturnAddress.OWN, -1);
+
     private final SourceLinks links;
     private final FollowedState state;
     private final SourceSelector selector;
     private final SourceReporter reporter;
     private final PendingRequests requests = new PendingRequests();
     private final OwnPauses pauses = new OwnPauses();
+    /** What this node has shown when {@link #OWN_READ} began; null unless that is in progress. */
+    private @Nullable FeedStatus shownBeforeRead;
+    /** Whether the next source should merge the revisions that this node lacks. */
+    private boolean skipsAhead;
 
     /**
      * @param feedProtocol the followers of this node, which get each state. It begins with the state that the node has kept, if
@@ -44,6 +51,11 @@ public final class FollowerProtocol {
         return state.status();
     }
 
+    /** False while the revision of this node may mean other values than the same revision in the store. */
+    public boolean isRevisionTrusted() {
+        return state.isTrusted();
+    }
+
     /** Whether a source has accepted this node, and is still connected. */
     public boolean hasSource() {
         return selector.source() != null;
@@ -62,18 +74,30 @@ public final class FollowerProtocol {
     public FollowEffects step(long now, FollowInput input) {
         pauses.onRun(now);
         handle(now, input);
+        endOwnRead(now);
         selector.checkTimes(now);
         long wakeAtMillis = selector.wakeAtMillis();
         FeedSource source = selector.source();
         if (source != null) {
-            links.send(source.link, reporter.dueReports(now, source));
+            links.send(source.link, reporter.dueReports(now, source, state.isTrusted()));
             links.send(source.link, requests.toSend(now, false));
             wakeAtMillis = Math.min(wakeAtMillis, reporter.wakeAtMillis());
         }
-        List<FollowEffects.Answered> answers = requests.answers(now, feedStatus());
+        List<FollowEffects.Answered> answers = requests.answers(now, state.isTrusted() ? feedStatus() : null);
         wakeAtMillis = Math.min(wakeAtMillis, requests.deadlineMillis());
         pauses.expectAt(Math.max(now, wakeAtMillis));
         return links.endStep(answers, wakeAtMillis);
+    }
+
+    private void endOwnRead(long now) {
+        FeedStatus shown = shownBeforeRead;
+        FeedResponse response = shown == null ? null : requests.take(now, OWN_READ);
+        if (shown != null && response != null) {
+            shownBeforeRead = null;
+            if (response instanceof FeedResponse.ReadAt read && hasSource()) {
+                leaveIf(now, state.onRead(shown, read.clusterRevision()));
+            }
+        }
     }
 
     private void handle(long now, FollowInput input) {
@@ -130,7 +154,7 @@ public final class FollowerProtocol {
                 selector.leave(now, objection);
             }
         } else if (frame instanceof FeedFrame.Part part) {
-            leaveIf(now, state.onPart(source, part));
+            onPart(now, source, part);
         } else if (frame instanceof FeedFrame.Skip skip) {
             onReceived(now, source.link, new FeedFrame.Part(true, skip.step()));
             onReceived(now, source.link, skip.alive());
@@ -141,11 +165,34 @@ public final class FollowerProtocol {
         }
     }
 
+    private void onPart(long now, FeedSource source, FeedFrame.Part part) {
+        Reason objection = state.onPart(source, part);
+        if (objection == null && part.last()) {
+            noteIfInLine(now, source);
+            // A new link drops what waits in the buffers. Leaving only after a whole step ensures progress.
+            skipsAhead = source.hasBacklog(now) && !pauses.isCatchingUp(now);
+            objection = skipsAhead ? Reason.SLOW : null;
+        }
+        leaveIf(now, objection);
+    }
+
+    private void noteIfInLine(long now, FeedSource source) {
+        if (source.cluster == null || !state.lacks(source.cluster, source.revision)) {
+            source.inLineAtMillis = now;
+        }
+    }
+
     private void onAlive(long now, FeedSource source, FeedFrame.Alive alive) {
+        noteIfInLine(now, source);
         if (source.take(now, alive, state.isAheadOf(alive))) {
-            links.send(source.link, List.of(new FeedFrame.Resume(alive.cluster(), state.resumePoint(alive.cluster()))));
+            links.send(source.link,
+                    List.of(new FeedFrame.Resume(alive.cluster(), state.resumePoint(alive.cluster()), true, true, skipsAhead)));
         }
         leaveIf(now, state.onAlive(source, alive));
+        if (shownBeforeRead == null && state.needsRead(alive)) {
+            shownBeforeRead = feedStatus();
+            requests.add(now, new FollowInput.Ask(OWN_READ, FeedTiming.ALIVE_MILLIS, new FeedRequest.Read(null)));
+        }
     }
 
     private void leaveIf(long now, @Nullable Reason reason) {

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -58,6 +59,22 @@ final class PendingRequests {
     void received(FeedFrame.Answer answer) {
         open.computeIfPresent(answer.id(),
                 (id, old) -> new Open(old.returnAddress, old.deadlineMillis, old.request, old.sent, answer.response()));
+    }
+
+    /** Removes a request that has been answered or has expired, and returns its response. Otherwise returns null. */
+    @Nullable
+    FeedResponse take(long now, ReturnAddress returnAddress) {
+        for (Iterator<Open> all = open.values().iterator(); all.hasNext();) {
+            Open pending = all.next();
+            if (pending.returnAddress.equals(returnAddress)) {
+                if (pending.response == null && now < pending.deadlineMillis) {
+                    return null;
+                }
+                all.remove();
+                return pending.response == null ? expired(pending) : pending.response;
+            }
+        }
+        return new FeedResponse.Failed(FeedResponse.FailureCause.TOO_MANY_REQUESTS, "the request was not accepted");
     }
 
     /**

@@ -109,15 +109,19 @@ final class SourceReporter {
         return sent.report.followers() > 1 ? List.of(new FeedFrame.Report(1, sent.report.lowestRevision())) : List.of();
     }
 
-    /** Returns the frames to send now, and remembers them as sent. */
-    List<FeedFrame> dueReports(long now, FeedSource source) {
+    /**
+     * Returns the frames to send now, and remembers them as sent.
+     *
+     * @param isTrusted as {@link FollowedState#isTrusted}. If not, this node reports that it has no revision
+     */
+    List<FeedFrame> dueReports(long now, FeedSource source, boolean isTrusted) {
         if (sent.link != source.link) {
             sent = new Sent(source.link, now);
             sources++;
         }
         FeedStatus status = feedProtocol.feedStatus();
         boolean isSameCluster = status != null && status.cluster().equals(source.cluster);
-        long revision = status != null && isSameCluster ? status.state().revision() : 0;
+        long revision = status != null && isSameCluster && isTrusted ? status.state().revision() : 0;
         boolean isAliveDue = isAliveDue(now, source);
         if (!isAliveDue && status != null && 0 < sent.revision && sent.revision < revision
                 && status.state().isUnchangedSince(sent.revision)) {

@@ -23,7 +23,8 @@ import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
  *
  * A node that has a source looks for another one from time to time, and keeps the present one until a candidate accepts it.
  * Without a source, it keeps its state and its own followers. If it has a {@link StandbyLink}, that becomes the candidate as
- * soon as the source is lost, is about to stop, or hangs.
+ * soon as the source is lost, is about to stop, or hangs. A proxy may have dropped that link without a sign, so the node also
+ * dials if it gets no quick answer there.
  * <p>
  * A source whose state nobody confirms is followed only until this node has that state: old values are better than older ones,
  * or none.
@@ -47,6 +48,10 @@ final class SourceSelector {
 
     private @Nullable FeedSource source;
     private @Nullable FeedSource candidate;
+    /** A standby link that was the candidate, and has not answered soon. It may still win against the next candidate. */
+    private @Nullable FeedSource overdue;
+    /** When the candidate becomes {@link #overdue}; never unless it was a standby link. */
+    private long overdueAtMillis = Long.MAX_VALUE;
     /** Whether the {@link StandbyLink} has found the candidate, as a better source than the present one. */
     private boolean isReturning;
     /** The addresses of the last referral that had any. */
@@ -94,7 +99,8 @@ final class SourceSelector {
     /** When {@link #checkTimes} has to dial, or to give up a candidate. */
     long wakeAtMillis() {
         return candidate == null ? dialAtMillis
-                : Math.max(candidate.dialledAtMillis + FeedTiming.ACCEPT_MILLIS_MAX + 1, pauses.readsUntilMillis());
+                : Math.max(Math.min(overdueAtMillis, candidate.dialledAtMillis + FeedTiming.ACCEPT_MILLIS_MAX + 1),
+                        pauses.readsUntilMillis());
     }
 
     void checkTimes(long now) {
@@ -108,6 +114,15 @@ final class SourceSelector {
         if (source != null && now - source.confirmedAtMillis > FeedTiming.AGE_MILLIS_MAX && !isFetching(now, source)) {
             leave(now, Reason.AGED);
         }
+        if (candidate != null && now >= overdueAtMillis) {
+            closeOverdue();
+            overdue = candidate;
+            candidate = null;
+            dialAtMillis = now;
+        }
+        if (overdue != null && now - overdue.dialledAtMillis > FeedTiming.ACCEPT_MILLIS_MAX) {
+            closeOverdue();
+        }
         if (candidate != null && now - candidate.dialledAtMillis > FeedTiming.ACCEPT_MILLIS_MAX) {
             // The delay does not grow. That node may hang, and after its restart it waits only a moment for its followers.
             int failuresBefore = failures;
@@ -119,15 +134,24 @@ final class SourceSelector {
         }
     }
 
+    private void closeOverdue() {
+        if (overdue != null) {
+            links.close(overdue.link, Reason.SILENT);
+            overdue = null;
+        }
+    }
+
     private void search(long now) {
         if (candidate == null && needsSource() && standby.isReady()) {
             ask(Objects.requireNonNull(standby.take(now)), false);
+            overdueAtMillis = now + random.nextLong(FeedTiming.STANDBY_ANSWER_MILLIS, 2 * FeedTiming.STANDBY_ANSWER_MILLIS);
         } else if (candidate == null && now >= dialAtMillis) {
             List<String> group = referredTo.isEmpty() ? settings.addresses() : referral;
             String address = another(referredTo.isEmpty() ? group : referredTo);
             lastDialled = address;
             referredTo.remove(address);
             candidate = new FeedSource(links.dial(address, false), now, address, group);
+            overdueAtMillis = Long.MAX_VALUE;
             isReturning = false;
         } else if (candidate == null && source != null && !mustMove && source.knowsStandbyLinks()
                 && !pauses.isCatchingUp(now)) {
@@ -142,6 +166,7 @@ final class SourceSelector {
     /** Makes a link that is open the candidate. */
     private void ask(FeedSource upstream, boolean isReturn) {
         candidate = upstream;
+        overdueAtMillis = Long.MAX_VALUE;
         isReturning = isReturn;
         lastDialled = upstream.address;
         links.askToFollow(upstream.link);
@@ -188,6 +213,13 @@ final class SourceSelector {
     /** Handles a frame that is not from the source. Returns the candidate if it has become the source; otherwise null. */
     @Nullable
     FeedSource onFirstFrame(long now, long link, FeedFrame frame) {
+        if (overdue != null && overdue.link == link) {
+            if (candidate != null) {
+                links.close(candidate.link, Reason.REPLACED);
+            }
+            candidate = overdue;
+            overdue = null;
+        }
         FeedSource upstream = candidate;
         if (upstream == null || upstream.link != link) {
             return null;
@@ -242,6 +274,7 @@ final class SourceSelector {
         if (source != null) {
             links.close(source.link, Reason.REPLACED);
         }
+        closeOverdue();
         standby.onSource(now, upstream, !needsSource() && !isReturning);
         source = upstream;
         candidate = null;
@@ -290,6 +323,8 @@ final class SourceSelector {
             lost(now);
         } else if (candidate != null && candidate.link == link) {
             failed(now, now - candidate.dialledAtMillis);
+        } else if (overdue != null && overdue.link == link) {
+            overdue = null;
         } else {
             standby.onClosed(now, link);
         }

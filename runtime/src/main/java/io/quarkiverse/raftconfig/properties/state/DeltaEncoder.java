@@ -50,6 +50,7 @@ public final class DeltaEncoder {
     /** The follower has this revision after the current step; 0 if it has no state. */
     private long revision;
     private long newestKey;
+    private boolean mergesNextStep;
 
     /** The rest of the current step: bytes that are made already, and what is to be made. */
     private byte[] made = new byte[0];
@@ -89,6 +90,11 @@ public final class DeltaEncoder {
         base = state;
         this.revision = revision;
         this.newestKey = newestKey;
+    }
+
+    /** The next step has all revisions that the follower lacks then, however few they are. */
+    public void mergeNextStep() {
+        mergesNextStep = true;
     }
 
     /** Whether there is more of the current step. */
@@ -136,7 +142,7 @@ public final class DeltaEncoder {
     /** A restore makes many revisions of a fresh state at once. They have no log entries of their own, so they are merged. */
     private boolean isNear(PublishedState newest) {
         return newest.history().reaches(revision)
-                && newest.history().after(revision).size() <= (revision == 0 ? 1 : REVISIONS_BEHIND_MAX);
+                && newest.history().after(revision).size() <= (revision == 0 || mergesNextStep ? 1 : REVISIONS_BEHIND_MAX);
     }
 
     private void begin(PublishedState newest, int kind, Stream<Consumer<StateWriter>> content, long revision) {
@@ -149,6 +155,7 @@ public final class DeltaEncoder {
             head = causes(needsAll ? newest.neededCauses() : newest.causes.among(added), needsAll).andThen(head);
         }
         pieces = Stream.concat(Stream.of(head), content).iterator();
+        mergesNextStep = false;
         base = newest;
         this.revision = revision;
         newestKey = newest.newestKey();

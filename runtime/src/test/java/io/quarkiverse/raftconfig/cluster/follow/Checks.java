@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -32,10 +33,36 @@ final class Checks {
     /** A follower shows another state than before. */
     void shown(Follower follower, @Nullable FeedStatus before, FeedStatus after) {
         PublishedState state = after.state();
-        PublishedState truth = tree.truth.stateAt(after.cluster(), state.revision());
-        if (truth == null) {
-            throw failure("a follower shows a revision that never was", follower);
+        requireOneOf(tree.truth.statesAt(after.cluster(), state.revision()), state, follower);
+        Long seen = follower.seen.put(after.cluster(), state.revision());
+        // This comes first, because a return to a former cluster can also lower the revision.
+        boolean changesCluster = before != null && !before.cluster().equals(after.cluster());
+        require(!changesCluster || seen == null, "a follower returns to a cluster that it has left", follower);
+        boolean goesBack = before != null && state.repairs() > before.state().repairs()
+                && tree.truth.wasRestored(after.cluster());
+        require(seen == null || seen <= state.revision() || goesBack, "the revision of a follower falls", follower);
+        if (before != null) {
+            latencies.shown(before.state().revision(), state.revision(), tree.now());
+            boolean isLater = state.repairs() > before.state().repairs()
+                    || (state.repairs() == before.state().repairs() && state.lastApplied() > before.state().lastApplied());
+            require(isLater, "readers take a state for an earlier one", follower);
         }
+    }
+
+    private void requireOneOf(List<PublishedState> truths, PublishedState state, Follower follower) {
+        AssertionError mismatch = null;
+        for (PublishedState truth : truths) {
+            try {
+                requireSame(truth, state, follower);
+                return;
+            } catch (AssertionError e) {
+                mismatch = e;
+            }
+        }
+        throw mismatch != null ? mismatch : failure("a follower shows a revision that never was", follower);
+    }
+
+    private void requireSame(PublishedState truth, PublishedState state, Follower follower) {
         if (follower.scope != null) {
             tree.holders().requireScopeOf(truth, state, follower);
         } else {
@@ -46,17 +73,12 @@ final class Checks {
                     .allMatch(it -> it.equals(truth.history().find(it.revision()))),
                     "a follower shows a history that never was", follower);
         }
-        Long seen = follower.seen.put(after.cluster(), state.revision());
-        // This comes first, because a return to a former cluster can also lower the revision.
-        boolean changesCluster = before != null && !before.cluster().equals(after.cluster());
-        require(!changesCluster || seen == null, "a follower returns to a cluster that it has left", follower);
-        require(seen == null || seen <= state.revision(), "the revision of a follower falls", follower);
-        if (before != null) {
-            latencies.shown(before.state().revision(), state.revision(), tree.now());
-            boolean isLater = state.repairs() > before.state().repairs()
-                    || (state.repairs() == before.state().repairs() && state.lastApplied() > before.state().lastApplied());
-            require(isLater, "readers take a state for an earlier one", follower);
-        }
+    }
+
+    /** After {@link #healed}: the same revision is not enough. */
+    void allHaveTheValuesOfTheStore() {
+        tree.followers.forEach(
+                it -> requireSame(tree.truth.living().newest(), Objects.requireNonNull(it.feedStatus()).state(), it));
     }
 
     /** A follower notices soon that nobody confirms the state of its source any more. It only stays to get a later state. */

@@ -63,11 +63,42 @@ class FollowersTest {
     }
 
     @Test
+    void noFollowerEndsWithOtherValuesThanARestoredStore() {
+        // given the same faults, and also restored volumes and links that are dropped without a sign
+        long first = Long.getLong("follow.first", 1);
+        SortedMap<String, Long> counts = new TreeMap<>();
+        for (long seed = first; seed < first + Long.getLong("follow.seeds", SEEDS); seed++) {
+            runWithRestores(seed).forEach((what, times) -> counts.merge(what, times, Long::sum));
+        }
+
+        // then no check has failed, and followers have gone back
+        System.out.println("With restored volumes: " + counts);
+        assertThat(counts).containsKeys("volumes restored", "RESTORED").doesNotContainKey("MALFORMED");
+    }
+
+    /** The last restore ends before, at or after the revision of the followers, and no change follows it. */
+    private static SortedMap<String, Long> runWithRestores(long seed) {
+        Tree tree = seed % 4 == 0 ? new Tree(seed, FEW, Company::new) : new Tree(seed, FEW);
+        tree.restoresVolumes = true;
+        tree.followers.forEach(Follower::start);
+        tree.runFaulty(60_000);
+        tree.heal();
+        tree.time.passMillis(30_000);
+        tree.restoreVolumes(3, 2 + (int) (seed % 3));
+        tree.heal();
+        tree.time.passMillis(30_000);
+        tree.checks.healed(60_000);
+        tree.checks.allHaveTheValuesOfTheStore();
+        return tree.counts;
+    }
+
+    @Test
     void theSameHoldsWithNewSeeds(@NewSeed int first) {
         for (long seed = first; seed < first + SEEDS; seed++) {
             assertThat(run(new Tree(seed, FEW))).as("seed %d", seed).doesNotContainKeys("MALFORMED", "DIFFERENT");
             assertThat(run(new Tree(seed, FEW, Company::new))).as("seed %d with holders", seed)
                     .doesNotContainKeys("MALFORMED", "DIFFERENT");
+            assertThat(runWithRestores(seed)).as("seed %d with restores", seed).doesNotContainKey("MALFORMED");
         }
     }
 
@@ -78,6 +109,7 @@ class FollowersTest {
         tree.time.passMillis(10_000);
         tree.change();
         tree.checks.healed(60_000);
+        tree.checks.allHaveTheValuesOfTheStore();
         tree.checks.allBuildsAreCurrent(10_000);
         tree.checks.allApplicationsAnswer();
         return tree.counts;

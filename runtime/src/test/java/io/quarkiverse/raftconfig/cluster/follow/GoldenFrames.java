@@ -80,6 +80,8 @@ public final class GoldenFrames {
         golden.put(new FeedFrame.Resume(CLUSTER, null, true), "00 02 02 00000012 " + CLUSTER_HEX + " 00 01");
         golden.put(new FeedFrame.Resume(CLUSTER, new ResumePoint(7, -2, 3), false),
                 "00 01 02 00000029 " + CLUSTER_HEX + " 01 0000000000000007 fffffffffffffffe 0000000000000003");
+        golden.put(new FeedFrame.Resume(CLUSTER, null), "00 03 02 00000013 " + CLUSTER_HEX + " 00 01 00");
+        golden.put(new FeedFrame.Resume(CLUSTER, null, true, true, true), "00 03 02 00000013 " + CLUSTER_HEX + " 00 01 01");
         golden.put(new FeedFrame.Report(4, 7), "00 01 03 00000010 0000000000000004 0000000000000007");
         golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Write(CLUSTER, BYTES)),
                 "00 01 04 00000027 0000000000000008 0000000000000009 01 " + CLUSTER_HEX + " 00000002 0a0b");
@@ -112,6 +114,12 @@ public final class GoldenFrames {
         golden.put(new FeedFrame.Skip(BYTES, new FeedFrame.Alive(CLUSTER, 7, -2, 9, 250, List.of(), List.of(), true)),
                 "00 01 10 0000003f 00000002 0a0b " + PLACE_HEX
                         + " fffffffffffffffe 0000000000000009 00000000000000fa 00000000 00000000 01");
+        FeedFrame.Alive timed = new FeedFrame.Alive(CLUSTER, 7, -2, 9, 250, List.of(), List.of(), true).after(3_000);
+        String timedHex = PLACE_HEX + " fffffffffffffffe 0000000000000009 00000000000000fa 00000000 00000000 01 00000bb8";
+        golden.put(timed, "00 04 05 0000003e " + timedHex + " 00");
+        golden.put(new FeedFrame.Alive(CLUSTER, 7, -2, 9, 250, List.of(), List.of(), true, Leadership.UNKNOWN, 3_000),
+                "00 04 05 0000004f " + timedHex + " 01 00 0000000000000000 00000000 00000000");
+        golden.put(new FeedFrame.Skip(BYTES, timed), "00 02 10 00000043 00000002 0a0b " + timedHex);
         golden.put(new FeedFrame.Refer(List.of("a:1")), "00 01 06 0000000b 00000001 00000003 613a31");
         golden.put(new FeedFrame.Part(true, BYTES), "00 01 07 00000007 01 00000002 0a0b");
         golden.put(new FeedFrame.Answer(8, new FeedResponse.Written(CLUSTER_REVISION, BYTES, CombinedCheckResults.NOT_ASKED)),

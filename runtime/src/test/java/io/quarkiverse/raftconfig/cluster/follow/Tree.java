@@ -45,6 +45,8 @@ final class Tree {
     boolean isFormerClusterAlive;
     /** Whether a member has another address after each start, and none while it is down. */
     boolean areMembersPods;
+    /** Whether the faults include restored volumes and silently dropped links, instead of new clusters. */
+    boolean restoresVolumes;
     Costs costs = Costs.NONE;
 
     /** The CPU time that a source needs for a TLS handshake, and to accept a follower. */
@@ -212,8 +214,15 @@ final class Tree {
             case 5 -> lead(member);
             case 6 -> toggle(member);
             case 7 -> {
-                if (random.nextInt(2) == 0) {
+                if (restoresVolumes) {
+                    restoreVolumes(1 + random.nextInt(8), random.nextInt(10));
+                } else if (random.nextInt(2) == 0) {
                     refound(member);
+                }
+            }
+            case 8, 9 -> {
+                if (restoresVolumes) {
+                    member.followers.values().stream().filter(it -> random.nextInt(4) == 0).forEach(it -> it.isDead = true);
                 }
             }
             default -> {
@@ -228,6 +237,23 @@ final class Tree {
             member.restart();
         } else if (node instanceof Follower follower) {
             follower.start();
+        }
+    }
+
+    /** All members start again from earlier volumes. They make {@code changes} before their followers are back. */
+    void restoreVolumes(int lostCommands, int changes) {
+        if (truth.living().newest().revision() <= 2L * lostCommands + 10) {
+            return;
+        }
+        count("volumes restored");
+        members.stream().filter(it -> it.isUp).forEach(Node::kill);
+        truth.restoreVolumes(lostCommands);
+        for (int i = 0; i < changes; i++) {
+            change();
+        }
+        for (Member member : members) {
+            member.join(truth.living());
+            member.restart();
         }
     }
 

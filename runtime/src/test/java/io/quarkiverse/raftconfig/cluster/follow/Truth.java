@@ -2,10 +2,9 @@ package io.quarkiverse.raftconfig.cluster.follow;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
-
-import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.properties.state.Backup;
@@ -34,6 +33,7 @@ final class Truth {
         final ClusterId id;
         final TreeMap<Long, PublishedState> states = new TreeMap<>();
         private final ConfigState state = new ConfigState();
+        private final List<Command> commands = new ArrayList<>();
         private long index;
         /** The last revision of an answered write. */
         long acknowledged;
@@ -44,6 +44,7 @@ final class Truth {
         }
 
         Outcome apply(Command command) {
+            commands.add(command);
             Outcome outcome = state.apply(++index, CommandCodec.encode(command));
             state.publish();
             states.putIfAbsent(newest().revision(), newest());
@@ -65,13 +66,26 @@ final class Truth {
     }
 
     List<ClusterId> before(Cluster cluster) {
-        return clusters.subList(0, clusters.indexOf(cluster)).stream().map(it -> it.id).toList();
+        return clusters.subList(0, clusters.indexOf(cluster)).stream().map(it -> it.id)
+                .filter(it -> !it.equals(cluster.id)).distinct().toList();
     }
 
-    @Nullable
-    PublishedState stateAt(ClusterId cluster, long revision) {
-        return clusters.stream().filter(it -> it.id.equals(cluster)).map(it -> it.states.get(revision)).findFirst()
-                .orElse(null);
+    /** Several, if the volumes of the cluster were restored. */
+    List<PublishedState> statesAt(ClusterId cluster, long revision) {
+        return clusters.stream().filter(it -> it.id.equals(cluster)).map(it -> it.states.get(revision)).filter(Objects::nonNull)
+                .toList();
+    }
+
+    boolean wasRestored(ClusterId cluster) {
+        return clusters.stream().filter(it -> it.id.equals(cluster)).count() > 1;
+    }
+
+    /** The living cluster loses its last commands, and keeps its id. */
+    void restoreVolumes(int lostCommands) {
+        Cluster restored = new Cluster(living().id);
+        List<Command> commands = living().commands;
+        commands.subList(0, commands.size() - lostCommands).forEach(restored::apply);
+        clusters.add(restored);
     }
 
     /** Applies {@code command} as the leader would. */
