@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +21,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,6 +45,7 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
+import io.smallrye.mutiny.Uni;
 
 /** Dependencies between packages. Each package names what it may import; what is not named is forbidden. */
 class ArchitectureTest {
@@ -168,15 +172,17 @@ class ArchitectureTest {
                         "io.quarkus.tls.runtime.config"),
                         "raft", "raft.codec", "properties.name", "properties.state", "cluster.ports", "properties.secrets",
                         "writes", "cluster.follow", "runtime.source", "cluster.wire", "cluster.wire.tls"));
-        arrows.put(".rest.compat", List.of("io.vertx.core..", "io.vertx.ext.web..", "io.netty.channel.."));
+        arrows.put(".rest.compat", List.of("io.vertx.core..", "io.vertx.ext.web..", "io.netty.channel..",
+                "org.jboss.resteasy.reactive.server.."));
         List<String> http = List.of(ROOT, ours("properties.name"), ours("writes.client"), ours("writes"), ours("raft"),
                 ours("properties.state"), MUTINY,
                 "jakarta.ws.rs..",
                 "io.vertx.core..",
                 "io.vertx.ext.web..", "com.fasterxml.jackson..");
         arrows.put(".rest.http",
-                with(and(http, "cluster.node", "cluster.ports", "properties.secrets", "runtime.source", "rest.compat"),
-                        "jakarta.inject.."));
+                with(and(http, "cluster.node", "cluster.ports", "properties.secrets", "runtime.source", "rest.compat",
+                        "compat"),
+                        "jakarta.inject..", "io.netty.handler.codec.http"));
         arrows.put(".rest.access", with(and(http, "rest.http"), MICROPROFILE_CONFIG, "jakarta.inject..",
                 // Who calls: only Quarkus knows.
                 "io.quarkus.security..", "io.quarkus.vertx.http.runtime.security.."));
@@ -199,7 +205,8 @@ class ArchitectureTest {
         arrows.put(".rest",
                 with(and(properties, "rest.properties", "rest.imports", "rest.applications", "rest.files", "rest.stream",
                         "rest.spring", "rest.cluster", "rest.webhooks", "rest.compat"),
-                        MICROPROFILE_CONFIG, "jakarta.inject..", "jakarta.annotation.."));
+                        MICROPROFILE_CONFIG, "jakarta.inject..", "jakarta.annotation..",
+                        "org.jboss.resteasy.reactive.server.spi"));
         arrows.put(".health",
                 List.of(ours("cluster.node"), ours("cluster.ports"), ours("raft"), ours("cluster.trial"),
                         ours("runtime.settings"),
@@ -356,6 +363,35 @@ class ArchitectureTest {
     void theHttpApiHasNoSecretsInClearText() {
         noClasses().that().resideInAPackage(ours("rest..")).should().dependOnClassesThat()
                 .belongToAnyOf(DecryptedState.class, StateWithTrial.class).check(MAIN);
+    }
+
+    /** All its threads may be blocked, and then people need the extension most. */
+    @Test
+    void onlyObserversOfTheApplicationRunOnItsPool() {
+        assertThat(usersOfTheApplicationsPool(MAIN)).containsExactly("ConfigEvents");
+        assertThat(usersOfTheApplicationsPool(new ClassFileImporter().importClasses(Delayed.class))).hasSize(1);
+        noClasses().should().implement("org.eclipse.microprofile.health.HealthCheck").check(MAIN);
+    }
+
+    /** The timers of Mutiny use that pool too, and so do its asynchronous steps that have no executor. */
+    private static Stream<String> usersOfTheApplicationsPool(JavaClasses classes) {
+        Pattern pool = Pattern.compile("getExecutorService|ExecutorRecorder|ManagedExecutor|executeBlocking|blockingHandler"
+                + "|fireAsync|Infrastructure\\.getDefault|mutiny\\..*\\.(ifNoItem|delayIt|ticks|withBackOff|every)\\("
+                + "|ForkJoinPool|parallelStream");
+        Predicate<JavaMethodCall> lacksExecutor = call -> call.getTargetOwner().isAssignableTo(CompletionStage.class)
+                && call.getName().matches(".*Async|delayedExecutor")
+                && !call.getTarget().getFullName().endsWith("Executor)");
+        return classes.stream()
+                .filter(type -> type.getMethodCallsFromSelf().stream()
+                        .anyMatch(lacksExecutor.or(call -> pool.matcher(call.getTarget().getFullName()).find())))
+                .map(JavaClass::getSimpleName);
+    }
+
+    private static final class Delayed {
+        @SuppressWarnings("unused")
+        Uni<Void> later() {
+            return Uni.createFrom().voidItem().onItem().delayIt().by(Duration.ofSeconds(1));
+        }
     }
 
     @Test

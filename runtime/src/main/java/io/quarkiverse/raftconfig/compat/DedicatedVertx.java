@@ -33,6 +33,10 @@ public abstract class DedicatedVertx {
          * @param protocol adds the handlers of the protocol at the end of the pipeline
          */
         void accept(Channel channel, Runnable protocol);
+
+        /** Called with the listening channel of a port, before that accepts a connection. */
+        default void opens(Channel port) {
+        }
     }
 
     private volatile @Nullable Door door;
@@ -65,6 +69,12 @@ public abstract class DedicatedVertx {
         Door guarded = door;
         ChannelHandler protocol = port.config().childHandler();
         if (guarded != null) {
+            port.handler(new ChannelInitializer<>() {
+                @Override
+                protected void initChannel(Channel listening) {
+                    guarded.opens(listening);
+                }
+            });
             port.childHandler(new ChannelInitializer<>() {
                 @Override
                 protected void initChannel(Channel channel) {

@@ -11,7 +11,7 @@ import io.vertx.core.spi.VertxThreadFactory;
 /** Gives the threads of Vert.x names that a reader of a thread dump recognizes. */
 public final class NamedThreadFactory implements VertxThreadFactory {
     private final String loop;
-    private final List<Thread> threads = new CopyOnWriteArrayList<>();
+    private final List<VertxThread> threads = new CopyOnWriteArrayList<>();
 
     /** @param loop the name of the event loop's thread */
     public NamedThreadFactory(String loop) {
@@ -23,6 +23,11 @@ public final class NamedThreadFactory implements VertxThreadFactory {
         VertxThread thread = new VertxThread(target, ownName(name), worker, maxExecTime, unit);
         threads.add(thread);
         return thread;
+    }
+
+    /** Whether an event loop has ended. Nothing replaces it, unlike a worker thread. */
+    public boolean hasLostLoop() {
+        return threads.stream().anyMatch(it -> !it.isWorker() && it.getState() == Thread.State.TERMINATED);
     }
 
     /** Waits until all threads have ended, at most {@code timeout} for each. */

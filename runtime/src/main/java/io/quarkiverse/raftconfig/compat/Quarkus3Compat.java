@@ -13,7 +13,9 @@ import io.smallrye.common.expression.Expression.Flag;
 import io.smallrye.config.ConfigMappingInterface;
 import io.smallrye.config.ConfigMappingLoader;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import io.vertx.core.Context;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.impl.ContextInternal;
 
 /** {@link QuarkusCompat} for Quarkus 3, which has Vert.x 4.5 and SmallRye Config 3. */
 final class Quarkus3Compat implements QuarkusCompat {
@@ -24,6 +26,11 @@ final class Quarkus3Compat implements QuarkusCompat {
     @Override
     public DedicatedVertx startVertx(VertxOptions options, NamedThreadFactory threads) {
         return new DedicatedVertx4(options, threads);
+    }
+
+    @Override
+    public void runIn(Context context, Runnable task) {
+        ((ContextInternal) context).dispatch(task);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.quarkus.arc.BeanCreator;
 import io.smallrye.common.expression.Expression;
 import io.smallrye.config.ConfigMappingInterface;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 
@@ -16,6 +17,9 @@ public interface QuarkusCompat {
 
     /** @param threads creates all threads of this Vert.x */
     DedicatedVertx startVertx(VertxOptions options, NamedThreadFactory threads);
+
+    /** Runs {@code task} on this thread, with {@code context} as its Vert.x context. The workers of Quarkus do the same. */
+    void runIn(Context context, Runnable task);
 
     /** Describes a {@code @ConfigMapping}, a group in one, or a class with {@code @ConfigProperties}. */
     ConfigMappingInterface mapping(Class<?> type);

@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.health;
 
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 
@@ -27,6 +29,7 @@ public interface HealthDataSource {
     /** The ids of keys for secret values that this node lacks: its application does not see those values. */
     Set<String> missingKeys();
 
-    /** Whether the node's event loop still runs tasks. */
-    boolean loopIsResponding();
+    /** What is wrong with the node, if only a restart can cure it; otherwise null. */
+    @Nullable
+    String failure();
 }

@@ -2,16 +2,17 @@ package io.quarkiverse.raftconfig.health;
 
 import jakarta.enterprise.context.ApplicationScoped;
 
-import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Startup;
 
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.smallrye.health.api.AsyncHealthCheck;
+import io.smallrye.mutiny.Uni;
 
 /** Up once the node has a state, or its application has started with the deployed values. */
 @Startup
 @ApplicationScoped
-public class RaftConfigStartupCheck implements HealthCheck {
+public class RaftConfigStartupCheck implements AsyncHealthCheck {
     private final HealthDataSource health;
 
     RaftConfigStartupCheck(HealthDataSource health) {
@@ -19,9 +20,9 @@ public class RaftConfigStartupCheck implements HealthCheck {
     }
 
     @Override
-    public HealthCheckResponse call() {
+    public Uni<HealthCheckResponse> call() {
         NodeStatus status = health.status();
-        return HealthData.response("this node has its first values", health, status,
-                new DownReasons(health, status).notStarted());
+        return Uni.createFrom().item(HealthData.response("this node has its first values", health, status,
+                new DownReasons(health, status).notStarted()));
     }
 }

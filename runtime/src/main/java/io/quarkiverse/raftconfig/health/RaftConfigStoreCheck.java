@@ -2,18 +2,19 @@ package io.quarkiverse.raftconfig.health;
 
 import jakarta.enterprise.context.ApplicationScoped;
 
-import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.smallrye.health.api.AsyncHealthCheck;
 import io.smallrye.health.api.HealthGroup;
+import io.smallrye.mutiny.Uni;
 
 /**
  * Up while this node has the current values, whatever {@code health.readiness} says. For alerts, and proxies of the HTTP API.
  */
 @HealthGroup("raft-config")
 @ApplicationScoped
-public class RaftConfigStoreCheck implements HealthCheck {
+public class RaftConfigStoreCheck implements AsyncHealthCheck {
     static final String CHECKS = "this node has the current values";
 
     private final HealthDataSource health;
@@ -23,8 +24,8 @@ public class RaftConfigStoreCheck implements HealthCheck {
     }
 
     @Override
-    public HealthCheckResponse call() {
+    public Uni<HealthCheckResponse> call() {
         NodeStatus status = health.status();
-        return HealthData.response(CHECKS, health, status, new DownReasons(health, status).notCurrent());
+        return Uni.createFrom().item(HealthData.response(CHECKS, health, status, new DownReasons(health, status).notCurrent()));
     }
 }

@@ -292,6 +292,21 @@ public interface RaftConfigLog extends BasicLogger {
     void followsOtherCluster(String nodeId, String cluster, String former, long lost, int before);
 
     @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 1263, value = "Node %s has replaced its values of revision %d by other values of revision %d. The store has "
+            + "gone back to an earlier state, and the later changes are lost. Unless you have restored the volumes of the "
+            + "store, check its members.")
+    void storeWentBack(String nodeId, long before, long revision);
+
+    @LogMessage(level = Logger.Level.ERROR)
+    @Message(id = 1264, value = "A task on the thread %s has failed. If the liveness check is down now, restart this node.")
+    void taskFailed(String thread, @Cause Throwable cause);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 2013, value = "The process has too many open files, so it can't open another one in %s. The node waits for "
+            + "a free file descriptor. If this happens again, raise the limit of open files.")
+    void noFileDescriptor(String directory);
+
+    @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1248, value = "Node %s may run without its values: %s.")
     void mayMissValues(String nodeId, String cause);
 

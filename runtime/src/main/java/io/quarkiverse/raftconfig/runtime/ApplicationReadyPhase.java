@@ -221,7 +221,8 @@ record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents de
     /** What live beans and settings need. */
     ReloadEnvironment forBeans() {
         return new ReloadEnvironment(sourcePhase().source(), sourcePhase().values().state(), configPhase.liveValues(),
-                sourcePhase().schema(), sourcePhase().reads(), readers, held, configPhase.classes());
+                sourcePhase().schema(), sourcePhase().reads(), readers, held, configPhase.classes(),
+                sourcePhase().embedded().node()::retrying);
     }
 
     /** The client behind the Java API and the HTTP API. Its watches and trials end when the application stops. */
@@ -267,18 +268,19 @@ record ApplicationReadyPhase(ConfigReadyPhase configPhase, PropertyDependents de
     }
 
     /** Called after the last observer of the start. From now on, counts reads, and notes when beans are created. */
-    void startHasEnded(Executor workers) {
+    void startHasEnded() {
         SourceReadyPhase sourcePhase = sourcePhase();
+        Executor workers = sourcePhase.embedded().node().workers();
         sourcePhase.attempt().succeeded();
-        usageAnalyzer.startHasEnded(task -> NodeEventLoop.unlessStopped(() -> workers.execute(task)));
+        usageAnalyzer.startHasEnded(workers);
         CoalescingTask announcement = new CoalescingTask(this::reportConstraints, workers);
-        readers.onLateCopy(() -> NodeEventLoop.unlessStopped(announcement::request));
+        readers.onLateCopy(announcement::request);
         if (sourcePhase.values().areAll()) {
             outdatedValueFinder.watchCreations(beans(Arc.container(), outdatedValueFinder.keepingClasses()));
             sourcePhase.afterEachChange(outdatedValueFinder::changed);
             sourcePhase.embedded().onNotifier(() -> outdatedValueFinder.changed(sourcePhase.view().now()));
         }
-        sourcePhase.embedded().role().startHasEnded(this, workers);
+        sourcePhase.embedded().role().startHasEnded(this);
     }
 
     /**

@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.ApplicationView;
@@ -19,7 +21,6 @@ import io.quarkiverse.raftconfig.OnProperty;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
 
@@ -28,7 +29,7 @@ import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
  * the history no longer has the next revision, or the state was repaired, the observers get one merged event.
  */
 final class ChangeNotifier {
-    private final ObserverGroup<ConfigChanged> observers;
+    private final BiConsumer<ConfigChanged, Predicate<Annotation>> observers;
     private final ApplicationView view;
     private final BooleanSupplier ended;
     private final CoalescingTask task;
@@ -36,9 +37,12 @@ final class ChangeNotifier {
     private StateWithTrial notified;
     private volatile StateWithTrial newest;
 
-    /** @param ended whether the application is stopping, so that no observer is called any more */
-    ChangeNotifier(ObserverGroup<ConfigChanged> observers, ApplicationView view, StateWithTrial notified, Executor workers,
-            BooleanSupplier ended) {
+    /**
+     * @param observers as {@link ObserverGroup#notify}
+     * @param ended whether the application is stopping, so that no observer is called any more
+     */
+    ChangeNotifier(BiConsumer<ConfigChanged, Predicate<Annotation>> observers, ApplicationView view, StateWithTrial notified,
+            Executor workers, BooleanSupplier ended) {
         this.observers = observers;
         this.view = view;
         this.notified = notified;
@@ -55,7 +59,7 @@ final class ChangeNotifier {
     synchronized void update(StateWithTrial state) {
         if (newest.version().isBefore(state.version())) {
             newest = state;
-            NodeEventLoop.unlessStopped(task::request);
+            task.request();
         }
     }
 
@@ -88,7 +92,7 @@ final class ChangeNotifier {
     private void fire(ConfigChanged event) {
         // Plans, proposals, and values that this node can't decrypt are left out, so a revision may have no changes left.
         if (!ended.getAsBoolean() && !event.revision().changes().isEmpty()) {
-            observers.notify(event, qualifier -> concerns(event, qualifier));
+            observers.accept(event, qualifier -> concerns(event, qualifier));
         }
     }
 

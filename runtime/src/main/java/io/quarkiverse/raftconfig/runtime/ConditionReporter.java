@@ -28,11 +28,11 @@ final class ConditionReporter {
     private final AtomicBoolean isDueLater = new AtomicBoolean();
     private volatile List<RejectedValues> reportedFailures = List.of();
 
-    ConditionReporter(ApplicationReadyPhase application, FollowerNode follower, Executor workers) {
+    ConditionReporter(ApplicationReadyPhase application, FollowerNode follower) {
         this.application = application;
         this.embedded = application.sourcePhase().embedded();
         this.follower = follower;
-        this.workers = workers;
+        this.workers = follower.workers();
     }
 
     /** Reports until the node stops. */
@@ -57,8 +57,7 @@ final class ConditionReporter {
     }
 
     private void onWorkerAfter(Duration delay, Runnable task) {
-        NodeEventLoop
-                .unlessStopped(() -> embedded.later(delay, () -> NodeEventLoop.unlessStopped(() -> workers.execute(task))));
+        NodeEventLoop.unlessStopped(() -> embedded.later(delay, () -> workers.execute(task)));
     }
 
     private void reportAfter(Duration delay, AtomicBoolean isDue) {

@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.util.List;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -18,7 +18,6 @@ import io.quarkiverse.raftconfig.LeadershipChanged;
 import io.quarkiverse.raftconfig.OnPrefix;
 import io.quarkiverse.raftconfig.OnProperty;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
-import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -47,12 +46,14 @@ public class ConfigEvents {
         SourceReadyPhase sourcePhase = application.sourcePhase();
         // Fields may have missed what was applied after this state.
         StateWithTrial first = sourcePhase.attempt().first();
-        ExecutorService workers = Arc.container().getExecutorService();
-        application.startHasEnded(workers);
+        application.startHasEnded();
+        // Observers are code of the application.
+        Executor workers = node.retryingOn(Arc.container().getExecutorService());
         // With startup.values, the application sees no changes, so it gets no events either.
         List<ChangeNotifier> changes = !sourcePhase.values().areAll() ? List.of()
                 : ObserverGroup.of(ConfigChanged.class, failures, new AnyProperty(), new AnyPrefix()).stream()
-                        .map(it -> new ChangeNotifier(it, application.view(), first, workers, () -> ended)).toList();
+                        .map(it -> new ChangeNotifier(it::notify, application.view(), first, workers, () -> ended))
+                        .toList();
         List<CoalescingTask> leaders = ObserverGroup.of(LeadershipChanged.class, failures).stream()
                 .map(it -> new CoalescingTask(notifierOfLeader(it), workers)).toList();
         if (changes.isEmpty() && leaders.isEmpty()) {
@@ -66,7 +67,7 @@ public class ConfigEvents {
                 if (before == null || term >= before.term()) {
                     leader = new LeadershipChanged(id == null ? null : id.value(), term,
                             node.status().identity().nodeId().equals(id));
-                    leaders.forEach(it -> NodeEventLoop.unlessStopped(it::request));
+                    leaders.forEach(CoalescingTask::request);
                 }
             }
         };

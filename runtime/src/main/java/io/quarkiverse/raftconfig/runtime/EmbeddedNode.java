@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.runtime;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -11,8 +12,11 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.RetryingExecutor;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
 import io.quarkiverse.raftconfig.health.HealthDataSource;
@@ -111,6 +115,9 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
 
     void enter(StartPhase next) {
         phase = next;
+        if (next instanceof ConfigReadyPhase configPhase) {
+            resources.useClassLoader(configPhase.classes());
+        }
     }
 
     /** Null before that phase. */
@@ -186,6 +193,15 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
         resources.loop().schedule(delay.toMillis(), task);
     }
 
+    /**
+     * For code of the application, on its own pool. A worker of Quarkus inherits the Vert.x context of the thread that gives it
+     * a task, so the loop must not repeat a rejected one itself.
+     */
+    Executor retryingOn(Executor applicationPool) {
+        return new RetryingExecutor(applicationPool,
+                task -> later(Duration.ofMillis(RetryingExecutor.PAUSE_MILLIS), () -> node.workers().execute(task)));
+    }
+
     WorkTimeMetrics times() {
         return times;
     }
@@ -239,8 +255,14 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     }
 
     @Override
-    public boolean loopIsResponding() {
-        return monitor.isResponding();
+    public @Nullable String failure() {
+        FollowersPort port = followersPort;
+        if (node.status() instanceof MemberStatus member && DegradedStatus.OUT_OF_MEMORY.reason().equals(member.degraded())) {
+            return member.degraded();
+        } else if (resources.isBroken() || (port != null && !stopping && port.loop().isBroken())) {
+            return "a thread of the node has failed (see the log)";
+        }
+        return monitor.isResponding() ? null : "the node's event loop is blocked";
     }
 
     /**

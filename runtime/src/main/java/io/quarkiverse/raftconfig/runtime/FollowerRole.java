@@ -4,12 +4,10 @@ import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
 
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 
@@ -52,9 +50,9 @@ record FollowerRole(FollowerNode node) implements NodeRole {
     }
 
     @Override
-    public void startHasEnded(ApplicationReadyPhase application, Executor workers) {
-        new ConditionReporter(application, node, workers).start();
-        NodeEventLoop.unlessStopped(() -> workers.execute(application::warmUpChecks));
+    public void startHasEnded(ApplicationReadyPhase application) {
+        new ConditionReporter(application, node).start();
+        node.workers().execute(application::warmUpChecks);
     }
 
     @Override

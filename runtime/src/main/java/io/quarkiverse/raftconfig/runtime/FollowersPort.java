@@ -52,7 +52,7 @@ record FollowersPort(VertxLoop loop, MemberFeed feed, AtomicReference<Writer> wr
             TcpFeedTransport transport = new TcpFeedTransport(loop, settings.feed(),
                     settings.tls().withFollowers(self, credentials), self);
             CallingThread thread = new QuarkusCallingThread(FollowersPort.class.getClassLoader(), self.value(),
-                    new WorkTimeMetrics());
+                    new WorkTimeMetrics(), node);
             AtomicReference<Writer> writer = new AtomicReference<>(new Writer(new RetryingNodeClient(node, thread),
                     new WriteValidator(settings.writeLimits(), ApplicationChecks.NONE, encryption)));
             MemberFeed feed = new MemberFeed(node, loop, transport,

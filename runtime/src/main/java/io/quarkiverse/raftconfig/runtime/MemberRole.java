@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.runtime;
 
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -55,7 +54,7 @@ record MemberRole(MemberNode node) implements NodeRole {
     }
 
     @Override
-    public void startHasEnded(ApplicationReadyPhase application, Executor workers) {
+    public void startHasEnded(ApplicationReadyPhase application) {
         // A member reports nothing: the others ask it.
     }
 

@@ -14,6 +14,16 @@ interface NodeResources {
     /** Whether the current thread is that of the loop. */
     boolean isOnLoop();
 
+    /** Whether a thread has died, or has lost a task. */
+    default boolean isBroken() {
+        return false;
+    }
+
+    /** Sets the context class loader of the workers. */
+    default void useClassLoader(ClassLoader application) {
+        // A test has only one class loader.
+    }
+
     /** Waits, after the node has stopped, until its executors have ended; returns false after the timeout. */
     boolean awaitEnd(long timeoutMillis) throws InterruptedException;
 
@@ -30,6 +40,16 @@ interface NodeResources {
         @Override
         public boolean isOnLoop() {
             return loop.isCurrent();
+        }
+
+        @Override
+        public boolean isBroken() {
+            return loop.isBroken() || threads.hasLostTask();
+        }
+
+        @Override
+        public void useClassLoader(ClassLoader application) {
+            threads.useClassLoader(application);
         }
 
         @Override

@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.runtime;
 
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
@@ -36,7 +35,7 @@ sealed interface NodeRole permits MemberRole, FollowerRole {
     void checkAtStart(UnreadableSecrets secrets);
 
     /** Called after the last observer of the application's start. */
-    void startHasEnded(ApplicationReadyPhase application, Executor workers);
+    void startHasEnded(ApplicationReadyPhase application);
 
     /** Whether the node stops waiting for current values, and counts as ready without them. */
     boolean hasWaitedEnough();

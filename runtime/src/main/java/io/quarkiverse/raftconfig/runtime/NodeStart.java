@@ -227,6 +227,7 @@ final class NodeStart {
         EmbeddedNode node = new EmbeddedNode(settings, new NodeResources.OwnThreads(loop, threads, directory::release),
                 new MemberRole(raft), encryption, times, certificates);
         cleanup.replaceAllBy(node::close);
+        new DataDirectoryWatch(node, raft, store).start();
         if (certificates != null) {
             new CertificateReloader(name.value(), certificates, loop, threads.executors().files(),
                     transport::certificatesChanged)

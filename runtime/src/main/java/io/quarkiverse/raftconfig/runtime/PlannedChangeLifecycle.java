@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
 import java.util.Objects;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -13,7 +12,6 @@ import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -21,7 +19,6 @@ import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.writes.DuePlans;
 import io.quarkiverse.raftconfig.writes.Writer;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
-import io.quarkus.arc.Arc;
 import io.quarkus.runtime.StartupEvent;
 
 /** Starts and stops the execution of planned changes with the application. Only the leader executes them. */
@@ -35,17 +32,16 @@ public class PlannedChangeLifecycle {
     }
 
     void begin(@Observes StartupEvent started) {
-        RaftConfigHolder.ifMember(member -> start(RaftConfigHolder.running(), member, () -> client.get().writer(),
-                Arc.container().getExecutorService()));
+        RaftConfigHolder.ifMember(member -> start(RaftConfigHolder.running(), member, () -> client.get().writer()));
     }
 
-    static void start(EmbeddedNode node, MemberNode member, Supplier<Writer> writer, Executor workers) {
+    static void start(EmbeddedNode node, MemberNode member, Supplier<Writer> writer) {
         // Taken from the event about a new leader, because the status changes a moment later.
         AtomicReference<@Nullable Boolean> leads = new AtomicReference<>();
         DuePlans due = new DuePlans(member::state, () -> !node.stopping()
                 && Objects.requireNonNullElseGet(leads.get(), () -> member.status().role() == Role.LEADER),
                 writer, node.encryption(), member::clocks, member::stops,
-                (delay, task) -> node.later(delay, () -> NodeEventLoop.unlessStopped(() -> workers.execute(task))));
+                (delay, task) -> node.later(delay, () -> member.workers().execute(task)));
         member.addListener(new NodeListener() {
             @Override
             public void stateChanged(PublishedState before, PublishedState after) {

@@ -7,9 +7,11 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
+import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.runtime.BlockingOperationControl;
@@ -25,10 +27,11 @@ final class QuarkusCallingThread implements CallingThread {
     private final ClassLoader application;
     private final String applicationName;
     private final WorkTimeMetrics times;
-    private final Executor others = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(),
-            this::thread);
+    private final Executor others;
 
-    QuarkusCallingThread(ClassLoader application, String applicationName, WorkTimeMetrics times) {
+    QuarkusCallingThread(ClassLoader application, String applicationName, WorkTimeMetrics times, Node node) {
+        this.others = node.retrying(
+                new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), this::thread));
         this.application = application;
         this.applicationName = applicationName;
         this.times = times;
@@ -61,7 +64,8 @@ final class QuarkusCallingThread implements CallingThread {
     @Override
     public Executor answers() {
         Context context = Vertx.currentContext();
-        return context == null ? others : task -> context.runOnContext(ignored -> task.run());
+        // What follows an answer may block, such as a line of the audit log. So it must not run on a loop of the node.
+        return context == null || VertxLoop.isAnyCurrent() ? others : task -> context.runOnContext(ignored -> task.run());
     }
 
     @Override

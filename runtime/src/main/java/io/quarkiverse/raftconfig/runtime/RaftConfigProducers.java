@@ -123,7 +123,7 @@ public class RaftConfigProducers {
     CallingThread callingThread() {
         EmbeddedNode node = RaftConfigHolder.running();
         return new QuarkusCallingThread(application().configPhase().classes(), application().configPhase().name(),
-                node.times());
+                node.times(), node.node());
     }
 
     @Produces

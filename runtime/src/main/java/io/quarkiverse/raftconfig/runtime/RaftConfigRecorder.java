@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -100,11 +101,12 @@ public class RaftConfigRecorder {
             if (node.settings().launchMode() == LaunchMode.DEVELOPMENT && node.settings().hasPrivateStore()) {
                 running.warnOfOverriddenFiles();
             }
+            Executor others = task -> Arc.container().instance(CallingThread.class).get().others().execute(task);
             TrialHealthMonitor monitor = running.sourcePhase().values().areAll()
-                    ? TrialHealthMonitor.ofApplication(running.configPhase().liveValues(), node.node().limits())
+                    ? TrialHealthMonitor.ofApplication(others, running.configPhase().liveValues(), node.node().limits())
                     : null;
             running.answerOtherNodes(running.localApplication(() -> Arc.container().instance(LocalValueChecks.class).get(),
-                    task -> Arc.container().instance(CallingThread.class).get().others().execute(task), monitor));
+                    others, monitor));
         });
     }
 

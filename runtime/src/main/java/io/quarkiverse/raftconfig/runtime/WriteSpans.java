@@ -65,7 +65,13 @@ final class WriteSpans implements WriteTracer {
                     return thread;
                 }, new ThreadPoolExecutor.DiscardPolicy());
         one.allowCoreThreadTimeOut(true);
-        this.ending = one;
+        this.ending = task -> {
+            try {
+                one.execute(task);
+            } catch (OutOfMemoryError noThread) {
+                // A span is not worth the write, which ends on the loop.
+            }
+        };
     }
 
     /** For the OpenTelemetry of the application, which may be switched off. */

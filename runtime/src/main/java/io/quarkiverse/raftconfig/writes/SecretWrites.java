@@ -92,7 +92,7 @@ final class SecretWrites {
         Choice choice = encryption.choose(node.state());
         EncryptionKey key = encryption.isOn() ? choice.key() : encryption.keyInUse(node.state());
         if (key == null && choice.isEarly() && !waiting.isOver()) {
-            return RetryingNodeClient.afterPause()
+            return nodeClient.afterPause()
                     .thenCompose(passed -> encrypted(transaction, names, isRequired, deadline, waiting));
         } else if (key == null) {
             return CompletableFuture.completedFuture(inClearText(transaction, isRequired,

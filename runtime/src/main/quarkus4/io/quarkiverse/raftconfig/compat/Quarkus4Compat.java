@@ -11,13 +11,20 @@ import io.smallrye.config.ConfigMappingLoader;
 import io.smallrye.config.ConfigMappingLoader.GeneratedConfigClass;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import io.vertx.core.Context;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.internal.ContextInternal;
 
 /** {@link QuarkusCompat} for Quarkus 4, which has Vert.x 5 and SmallRye Config 4. */
 public final class Quarkus4Compat implements QuarkusCompat {
     @Override
     public DedicatedVertx startVertx(VertxOptions options, NamedThreadFactory threads) {
         return new DedicatedVertx5(options, threads);
+    }
+
+    @Override
+    public void runIn(Context context, Runnable task) {
+        ((ContextInternal) context).dispatch(task);
     }
 
     @Override

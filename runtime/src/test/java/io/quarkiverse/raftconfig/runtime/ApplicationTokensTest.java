@@ -455,7 +455,7 @@ class ApplicationTokensTest {
     private static ConfigClient client(EmbeddedNode node) {
         return new ConfigClient(node.node(),
                 new WriteValidator(node.settings().writeLimits(), (name, value) -> List.of(), node.encryption()),
-                new QuarkusCallingThread(ApplicationTokensTest.class.getClassLoader(), "test", node.times()), 1);
+                new QuarkusCallingThread(ApplicationTokensTest.class.getClassLoader(), "test", node.times(), node.node()), 1);
     }
 
     private static TokenWriter.Created token(ConfigClient store, String application) {

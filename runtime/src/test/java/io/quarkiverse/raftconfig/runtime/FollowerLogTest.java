@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.awaitility.Durations.ONE_MINUTE;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -73,6 +75,32 @@ class FollowerLogTest {
         stop(store);
         startStore("second", SECRET, "%orders.a");
         awaitLine("RAFTCFG01247", "has lost 2 of its 3 properties");
+    }
+
+    @Test
+    void aFollowerTakesTheValuesOfARestoredVolumeAndWarns() throws IOException {
+        // given a copy of the volume at revision 1, and a follower at revision 3
+        stop(startStore("volume", SECRET, "kept"));
+        Files.createDirectory(directory.resolve("copy"));
+        try (Stream<Path> files = Files.list(directory.resolve("volume"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, directory.resolve("copy").resolve(file.getFileName()));
+            }
+        }
+        stop(startStore("volume", SECRET, "lost.a"));
+        EmbeddedNode store = startStore("volume", SECRET, "lost.b");
+        EmbeddedNode follower = follow(Map.of());
+        await().atMost(ONE_MINUTE).until(() -> follower.node().state().revision() == 3);
+
+        // when the store starts with the copy, and uses revision 2 again
+        stop(store);
+        EmbeddedNode restored = startStore("copy", SECRET, "new");
+
+        // then the follower confirms that revision only with the new values
+        await().atMost(ONE_MINUTE).until(() -> restored.node().awaitOnFollowers(2, 5_000).toCompletableFuture().join(),
+                awaited -> awaited.followers() == 1 && awaited.behind() == 0);
+        assertThat(follower.node().state().properties()).containsOnlyKeys("kept", "new");
+        awaitLine("RAFTCFG01263", "revision 3", "revision 2");
     }
 
     @Test

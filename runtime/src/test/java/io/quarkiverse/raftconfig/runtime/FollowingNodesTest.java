@@ -277,7 +277,7 @@ class FollowingNodesTest {
         WriteValidator validator = new WriteValidator(node.settings().writeLimits(),
                 (name, value) -> List.of(), node.encryption());
         return new ConfigClient(node.node(), validator,
-                new QuarkusCallingThread(FollowingNodesTest.class.getClassLoader(), "test", node.times()), 1);
+                new QuarkusCallingThread(FollowingNodesTest.class.getClassLoader(), "test", node.times(), node.node()), 1);
     }
 
     private static Outcome.Applied preview(ConfigClient client, String name) {

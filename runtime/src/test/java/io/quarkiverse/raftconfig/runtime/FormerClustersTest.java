@@ -136,7 +136,7 @@ class FormerClustersTest {
         WriteValidator validator = new WriteValidator(settings.writeLimits(), (name, value) -> List.of(),
                 member.encryption());
         ConfigClient client = new ConfigClient(member.node(), validator,
-                new QuarkusCallingThread(FormerClustersTest.class.getClassLoader(), "test", member.times()), 0);
+                new QuarkusCallingThread(FormerClustersTest.class.getClassLoader(), "test", member.times(), member.node()), 0);
         new TestWrites.Restoring(client).restore(backup, false, Duration.ofSeconds(60)).await().atMost(Duration.ofSeconds(60));
     }
 

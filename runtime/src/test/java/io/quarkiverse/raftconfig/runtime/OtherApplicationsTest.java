@@ -293,7 +293,8 @@ class OtherApplicationsTest {
         WriteValidator validator = new WriteValidator(through.settings().writeLimits(),
                 (any, other) -> List.of(), through.encryption());
         ConfigClient client = new ConfigClient(through.node(), validator,
-                new QuarkusCallingThread(OtherApplicationsTest.class.getClassLoader(), "test", through.times()), 1);
+                new QuarkusCallingThread(OtherApplicationsTest.class.getClassLoader(), "test", through.times(), through.node()),
+                1);
         Transaction transaction = new Transaction("test", null, null,
                 List.of(new Transaction.Change(name, value, Expectation.none())));
         unchecked.addAll(client.write(TestWrites.change(transaction, TIMEOUT).with(Write.Option.DRY_RUN, isDryRun)).await()

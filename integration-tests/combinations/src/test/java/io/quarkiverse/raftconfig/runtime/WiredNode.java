@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import jakarta.validation.Validation;
@@ -23,6 +24,7 @@ import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.ConfigChanged;
 import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
@@ -166,14 +168,15 @@ public final class WiredNode {
 
         LocalValueChecks checks = application.checks(VALIDATOR);
         client = application.client(checks, new OnLoop(loop::execute));
-        api = new ApiResource(node, client, new Responses(node), new MemoryBudget(HEAP_BYTES), application.usageReporter(),
+        api = new ApiResource(node, client, new Responses(node), new MemoryBudget(HEAP_BYTES, node.workers()),
+                application.usageReporter(),
                 checks.values(), application.build(), application.components(), StreamIntervals.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null, null, true), new DiskSpace(null),
                 new ExtensionVersion("test"), new TokenSettings(List.of(PROFILE), 0), webhooks());
         application.answerOtherNodes(
                 new InTrials(application.localApplication(() -> checks, this::work, null), schema, checks.values(), config));
         role.ifMember(member -> {
-            PlannedChangeLifecycle.start(embedded, member, client::writer, loop::execute);
+            PlannedChangeLifecycle.start(embedded, member, client::writer);
             member.answerPeers(question -> api.answer(question).subscribeAsCompletionStage());
         });
     }
@@ -285,6 +288,18 @@ public final class WiredNode {
     /** @param listener is called whenever {@link #config} may have changed */
     public void onChange(Runnable listener) {
         sourcePhase.afterEachChange(state -> listener.run());
+    }
+
+    /** Calls {@code observer} on {@code pool}, as {@link ConfigEvents} does with those of an application. */
+    public void observe(Executor pool, Consumer<ConfigChanged> observer) {
+        ChangeNotifier notifier = new ChangeNotifier((event, concerns) -> observer.accept(event), application.view(),
+                sourcePhase.values().state().get(), embedded.retryingOn(pool), () -> false);
+        sourcePhase.afterEachChange(notifier::update);
+    }
+
+    /** From now on, this follower reports its {@link #condition} to the members. */
+    public void startReports() {
+        new ConditionReporter(application, (FollowerNode) node).start();
     }
 
     /** The values as they are stored, by name, with those of plans and proposals. */

@@ -2,7 +2,10 @@ package io.quarkiverse.raftconfig.rest;
 
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.awaitility.Durations.ONE_MINUTE;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.lessThan;
 
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -13,6 +16,7 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 
+import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.container.ContainerRequestContext;
@@ -22,13 +26,18 @@ import jakarta.ws.rs.container.ContainerResponseFilter;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Provider;
 
+import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
 import io.restassured.specification.RequestSpecification;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.http.HttpServerResponse;
 
 /** The application guards all routes with a filter that blocks. */
 class BlockingFilterTest {
@@ -36,7 +45,10 @@ class BlockingFilterTest {
 
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(Guard.class, Greeting.class));
+            .withApplicationRoot(jar -> jar.addClasses(Guard.class, BodyGuard.class, Stopwatch.class, Greeting.class));
+
+    @Inject
+    Node node;
 
     @Provider
     public static class Guard implements ContainerRequestFilter, ContainerResponseFilter {
@@ -55,6 +67,27 @@ class BlockingFilterTest {
         /** Mutiny throws if this runs on an event loop. */
         private static String lookUpKey() {
             return Uni.createFrom().completionStage(CompletableFuture.completedFuture("sesame")).await().indefinitely();
+        }
+    }
+
+    @Provider
+    public static class BodyGuard implements ContainerRequestFilter {
+        @Override
+        public void filter(ContainerRequestContext request) throws IOException {
+            byte[] body = request.getEntityStream().readAllBytes();
+            request.setEntityStream(new ByteArrayInputStream(body));
+            if (new String(body, StandardCharsets.UTF_8).endsWith("forbidden")) {
+                request.abortWith(Response.status(403).build());
+            }
+        }
+    }
+
+    /** A response has only one handler for its end, so this replaces any other. */
+    public static class Stopwatch {
+        @ServerRequestFilter
+        public void start(HttpServerResponse response) {
+            response.endHandler(ended -> {
+            });
         }
     }
 
@@ -80,6 +113,32 @@ class BlockingFilterTest {
         withKey().get(API + "properties/a").then().statusCode(200).body("value", equalTo("2"));
         withKey().get(API + "properties/b").then().statusCode(404).header("Guarded", "6");
         withKey().get(API + "backup").then().statusCode(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 0, 20_000, 60_000 })
+    void aFilterSeesTheWholeBody(int padding) {
+        String path = API + "properties/guarded";
+        byte[] forbidden = ("x".repeat(padding) + "forbidden").getBytes(StandardCharsets.UTF_8);
+
+        withKey().contentType("text/plain").body(forbidden).put(path).then().statusCode(403);
+        withKey().contentType("text/plain").body(new ByteArrayInputStream(forbidden)).put(path).then().statusCode(403);
+        withKey().get(path).then().statusCode(404);
+
+        String allowed = "x".repeat(padding) + "allowed";
+        withKey().contentType("text/plain").body(allowed).put(path).then().statusCode(201).body("value", equalTo(allowed));
+        withKey().delete(path);
+    }
+
+    @Test
+    void aWriteFreesItsPlaceAlthoughAFilterHasReplacedTheEndHandler() {
+        for (int i = 0; i <= WriteBacklog.LATE_WRITES_MAX; i++) {
+            withKey().contentType("text/plain").body("" + i).put(API + "properties/ended").then().statusCode(lessThan(300));
+        }
+        long lateAtMillis = node.nowMillis() + node.limits().lateWriteMillis();
+        await().atMost(ONE_MINUTE).until(() -> node.nowMillis() > lateAtMillis);
+
+        withKey().contentType("text/plain").body("last").put(API + "properties/ended").then().statusCode(200);
     }
 
     @Test

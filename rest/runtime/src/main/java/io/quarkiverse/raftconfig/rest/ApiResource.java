@@ -78,6 +78,7 @@ import io.vertx.ext.web.RoutingContext;
  * {@link Access} permits. {@link PermitAll} turns off the application's rules for resources without annotations.
  */
 @PermitAll
+@FirstRestFilter.Bound
 @Singleton
 public class ApiResource {
     private final TimeLimits limits;

@@ -8,7 +8,10 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
@@ -16,10 +19,12 @@ import jakarta.inject.Singleton;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.rest.access.AdminLogin;
 import io.quarkiverse.raftconfig.rest.access.Authentication;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
@@ -44,9 +49,11 @@ public final class ConsoleHandler {
 
     private final Authentication authentication;
     private final AdminLogin admin;
+    private final Executor workers;
     private final Map<String, File> read = new ConcurrentHashMap<>();
 
-    public ConsoleHandler(Authentication authentication, AdminLogin admin) {
+    public ConsoleHandler(Authentication authentication, AdminLogin admin, Node node) {
+        this.workers = node.workers();
         this.admin = admin;
         this.authentication = authentication;
     }
@@ -174,7 +181,9 @@ public final class ConsoleHandler {
             send(context, file);
             return;
         }
-        context.vertx().executeBlocking(() -> read.computeIfAbsent(name, it -> File.read(it, site.files())))
+        CompletionStage<File> reading = CompletableFuture
+                .supplyAsync(() -> read.computeIfAbsent(name, it -> File.read(it, site.files())), workers);
+        Future.fromCompletionStage(reading, context.vertx().getOrCreateContext())
                 .onSuccess(it -> send(context, it))
                 .onFailure(failure -> {
                     RaftConfigLog.LOG.requestFailed(failure);

@@ -54,8 +54,11 @@ final class OperationRunner {
             BiFunction<ApiCall, Response, Response> convert) {
         boolean isStranger = !Caller.of(call).rights().have(Right.READ);
         MemoryClaim memory = call.memory();
-        Uni<ResponseBuilder> result = RequestBodyReader.afterBody(call.context(),
-                () -> memory.run(() -> operation.apply(call)));
+        FirstRestFilter.releaseBody(call.context());
+        Uni<ResponseBuilder> result = RequestFilter.counted(call.context(), Uni.createFrom().deferred(() -> {
+            RequestBodyReader.throwIfRejected(call.context());
+            return memory.run(() -> operation.apply(call));
+        }));
         return memory.keptDuring(onEventLoop(result)
                 .map(it -> isStranger ? Responses.withoutHeaders(it) : responses.withHeaders(it))
                 .onFailure().recoverWithItem(failure -> {

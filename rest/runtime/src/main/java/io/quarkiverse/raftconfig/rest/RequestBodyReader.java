@@ -1,17 +1,20 @@
 package io.quarkiverse.raftconfig.rest;
 
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.rest.compat.HttpInternals;
-import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.MemoryClaim;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
-import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -19,14 +22,12 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Reads a body that is large or has no {@code Content-Length}, and checks it while it arrives: its size, its beginning, and the
- * memory that it needs. Quarkus REST would first read all of it, and keep three copies.
- * <p>
- * Quarkus REST gets the request at once, with an empty body, and {@link OperationRunner} waits for the real one. It could not
- * get the request later, because it fails for one of HTTP/2 that has ended. Runs on the event loop of the request.
+ * Reads the body of a request, and checks a large one while it arrives: its size, its beginning, and the memory that it needs.
+ * Quarkus REST would first read all of it, and keep three copies. {@link FirstRestFilter} passes it on. Runs on the event loop
+ * of the request.
  */
 final class RequestBodyReader {
-    /** Quarkus REST reads a body up to this size, so the filters of the application can see it. */
+    /** A body up to this size needs no claim of memory, and its connection stays open after a rejection. */
     private static final int SMALL_BYTES_MAX = 32 << 10;
     /** A client must send this much in each interval, because others may be waiting for the memory of its request. */
     private static final int PROGRESS_BYTES_MIN = 64 << 10;
@@ -38,25 +39,43 @@ final class RequestBodyReader {
     private final long bytesMax;
     private final Supplier<Problem> tooLarge;
     private final MemoryClaim memory;
-    private final CompletableFuture<Void> end = new CompletableFuture<>();
+    private final CompletableFuture<InputStream> end = new CompletableFuture<>();
+    private final boolean mayBeLarge;
     /** The announced length; 0 if it is unknown. */
     private final long announced;
     private byte[] body = EMPTY;
     private int length;
     private int lengthAtLastCheck;
     private long timer;
+    private volatile @Nullable RuntimeException rejection;
 
-    RequestBodyReader(RoutingContext context, BodyLimit kind, long bytesMax, Supplier<Problem> tooLarge, MemoryClaim memory) {
+    private RequestBodyReader(RoutingContext context, BodyLimit kind, long bytesMax, Supplier<Problem> tooLarge,
+            MemoryClaim memory) {
         this.context = context;
         this.kind = kind;
         this.bytesMax = bytesMax;
         this.tooLarge = tooLarge;
         this.memory = memory;
         this.announced = contentLength(context.request());
+        this.mayBeLarge = mayBeLarge(context.request());
+    }
+
+    /** Asks the client for the body, if it waits for that. Nothing is read before {@link #read}. */
+    static RequestBodyReader attach(RoutingContext context, BodyLimit kind, long bytesMax, Supplier<Problem> tooLarge,
+            MemoryClaim memory) {
+        HttpServerRequest request = context.request();
+        if ("100-continue".equalsIgnoreCase(request.getHeader("Expect")) && !request.isEnded()) {
+            HttpInternals.writeContinue(request.response());
+            // Otherwise Quarkus REST would send it again.
+            request.headers().remove("Expect");
+        }
+        RequestBodyReader reader = new RequestBodyReader(context, kind, bytesMax, tooLarge, memory);
+        context.put(KEY, reader);
+        return reader;
     }
 
     /** Whether {@code request} has a body that is not known to be small, and that no handler has read yet. */
-    static boolean isNeededFor(HttpServerRequest request) {
+    static boolean mayBeLarge(HttpServerRequest request) {
         boolean takesBody = !request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD);
         boolean inChunks = request.version() == HttpVersion.HTTP_2 || request.headers().contains("Transfer-Encoding");
         boolean hasUnknownLength = takesBody && inChunks && !request.headers().contains("Content-Length");
@@ -73,41 +92,35 @@ final class RequestBodyReader {
         }
     }
 
-    /** @param interval after which the connection is closed if too little has arrived */
-    void takeOver(Duration interval) {
+    /**
+     * Returns null if there is no body, or another handler has read it. The body is empty if it was rejected.
+     *
+     * @param interval after which the connection is closed if too little has arrived
+     */
+    @Nullable
+    CompletionStage<InputStream> read(Duration interval) {
         HttpServerRequest request = context.request();
-        if ("100-continue".equalsIgnoreCase(request.getHeader("Expect"))) {
-            HttpInternals.writeContinue(request.response());
-            // Otherwise Quarkus REST would send it again.
-            request.headers().remove("Expect");
+        if (request.isEnded() || (announced == 0 && !mayBeLarge)) {
+            return null;
         }
         timer = context.vertx().setPeriodic(interval.toMillis(), id -> closeIfStuck());
-        request.pause().handler(this::append).endHandler(ended -> finish()).exceptionHandler(lost -> fail(incomplete()));
-        // A filter of the application may reject the request, so that no operation releases the memory.
-        context.addEndHandler(responded -> {
-            fail(incomplete());
-            memory.releaseUnlessRunning();
-        });
+        request.handler(this::append).endHandler(ended -> finish()).exceptionHandler(lost -> fail(incomplete())).resume();
         if (request.response().closed()) {
             // The client has left during its login, before there was a handler for that.
             fail(incomplete());
         }
+        // Otherwise the handler for forms would try to read it again.
         HttpInternals.setBody(context, Buffer.buffer());
-        context.put(KEY, this);
-    }
-
-    /** Begins {@code operation} when the body of the request is there. Fails with a {@link Problem} if the body is rejected. */
-    static <T> Uni<T> afterBody(RoutingContext context, Supplier<Uni<? extends T>> operation) {
-        RequestBodyReader reader = context.get(KEY);
-        return reader == null ? Uni.createFrom().deferred(operation)
-                : Uni.createFrom().completionStage(reader::read).chain(operation);
-    }
-
-    private CompletableFuture<Void> read() {
-        if (!end.isDone()) {
-            context.request().resume();
-        }
         return end;
+    }
+
+    /** @throws Problem or {@link LimitExceeded} if the body of the request was rejected */
+    static void throwIfRejected(RoutingContext context) {
+        RequestBodyReader reader = context.get(KEY);
+        RuntimeException rejection = reader == null ? null : reader.rejection;
+        if (rejection != null) {
+            throw rejection;
+        }
     }
 
     private void append(Buffer chunk) {
@@ -119,12 +132,12 @@ final class RequestBodyReader {
             if (needed > bytesMax) {
                 throw tooLarge.get();
             }
-            if (length == 0) {
+            if (length == 0 && mayBeLarge) {
                 kind.begin(chunk.getBytes(), memory);
             }
             if (needed > body.length) {
                 int capacity = (int) Math.max(needed, announced > 0 ? announced : Math.min(bytesMax, body.length * 5L / 4));
-                memory.add(MemoryEstimates.ofBody(capacity - body.length));
+                memory.add(mayBeLarge ? MemoryEstimates.ofBody(capacity - body.length) : 0);
                 body = Arrays.copyOf(body, capacity);
             }
             chunk.getBytes(body, length);
@@ -150,17 +163,41 @@ final class RequestBodyReader {
     }
 
     private void fail(RuntimeException failure) {
-        body = EMPTY;
-        context.vertx().cancelTimer(timer);
-        end.completeExceptionally(failure);
+        if (!end.isDone()) {
+            rejection = failure;
+            complete(EMPTY);
+        }
     }
 
     private void finish() {
-        if (!end.isDone()) {
-            ApiCall.attachBody(context, length == body.length ? body : Arrays.copyOf(body, length));
-            body = EMPTY;
-            context.vertx().cancelTimer(timer);
-            end.complete(null);
+        complete(length == body.length || end.isDone() ? body : Arrays.copyOf(body, length));
+    }
+
+    private void complete(byte[] bytes) {
+        body = EMPTY;
+        context.vertx().cancelTimer(timer);
+        end.complete(new UncopiedBytes(bytes));
+    }
+
+    /** Hands its array over to a reader that wants all of it, and keeps no reference. */
+    private static final class UncopiedBytes extends ByteArrayInputStream {
+        UncopiedBytes(byte[] bytes) {
+            super(bytes);
+        }
+
+        /** A filter that wants to read it twice must then set a new stream, as for any body in Quarkus REST. */
+        @Override
+        public boolean markSupported() {
+            return false;
+        }
+
+        @Override
+        public synchronized byte[] readAllBytes() {
+            byte[] rest = pos == 0 ? buf : super.readAllBytes();
+            buf = EMPTY;
+            pos = 0;
+            count = 0;
+            return rest;
         }
     }
 }

@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.rest;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.Response;
@@ -13,12 +15,14 @@ import io.quarkiverse.raftconfig.rest.access.Authentication;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.MemoryBudget;
+import io.quarkiverse.raftconfig.rest.http.MemoryClaim;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.http.StreamIntervals;
 import io.quarkiverse.raftconfig.writes.WriteLimits;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
@@ -32,6 +36,7 @@ import io.vertx.ext.web.RoutingContext;
  */
 @Singleton
 public class RequestFilter {
+    private static final String ADMISSION = WriteBacklog.Admission.class.getName();
 
     private final Responses responses;
     private final Authentication authentication;
@@ -54,8 +59,9 @@ public class RequestFilter {
      * @param path of the API on this server, without a slash at its end
      * @param secured whether callers must be authenticated, and need rights
      * @param bodyBytesMax the limit of the application's HTTP server
+     * @param hasBlockingFilters whether the filters of the application must run on the workers of the node
      */
-    public record Scope(String path, boolean secured, long bodyBytesMax) {
+    public record Scope(String path, boolean secured, long bodyBytesMax, boolean hasBlockingFilters) {
     }
 
     /** Whether {@code request} is one to this API, and this filter has passed it on. */
@@ -130,17 +136,21 @@ public class RequestFilter {
         }
     }
 
-    /** Counts a write until its response has ended. Returns false if the node is overloaded. */
+    /** Returns false if the node is overloaded. */
     private boolean admit(Caller caller, RoutingContext context) {
-        // The client may have left during its login. Then no end handler would run.
-        if (context.response().closed()) {
-            return false;
-        }
-        WriteBacklog.Admission admission = backlog.admit(caller.account().names());
-        if (admission != null) {
-            context.addEndHandler(ended -> admission.end());
-        }
-        return admission != null;
+        Set<String> names = caller.account().names();
+        context.put(ADMISSION, (Supplier<WriteBacklog.Admission>) () -> backlog.begin(names));
+        return backlog.admits(names);
+    }
+
+    /**
+     * Counts {@code operation} while it runs, if it is a write. The end of the response would not do, because a filter of the
+     * application can replace the handler for that.
+     */
+    static <T> Uni<T> counted(RoutingContext context, Uni<T> operation) {
+        Supplier<WriteBacklog.Admission> admission = context.get(ADMISSION);
+        return admission == null ? operation
+                : Uni.createFrom().item(admission).chain(begun -> operation.onTermination().invoke(begun::end));
     }
 
     /**
@@ -166,11 +176,9 @@ public class RequestFilter {
             write(context.request(), kind.exceeded(max, limits));
             return;
         }
-        if (RequestBodyReader.isNeededFor(context.request())) {
-            new RequestBodyReader(context, kind, max, () -> kind.exceeded(max, limits),
-                    budget.claimOf(context, caller::account))
-                    .takeOver(intervals.stuck());
-        }
+        MemoryClaim memory = budget.claimOf(context, caller::account);
+        RequestBodyReader body = RequestBodyReader.attach(context, kind, max, () -> kind.exceeded(max, limits), memory);
+        FirstRestFilter.prepare(context, () -> body.read(intervals.stuck()), memory, scope.hasBlockingFilters());
         context.next();
     }
 
@@ -181,7 +189,7 @@ public class RequestFilter {
     /** A small body is skipped. For any other, the connection is closed: see {@link UnreadBody#skipAndClose}. */
     private void reject(RoutingContext context, boolean hasRight, Problem problem) {
         HttpServerRequest request = context.request();
-        if (RequestBodyReader.isNeededFor(request)) {
+        if (RequestBodyReader.mayBeLarge(request)) {
             UnreadBody.skipAndClose(context, hasRight);
         } else if (!request.isEnded()) {
             request.resume();

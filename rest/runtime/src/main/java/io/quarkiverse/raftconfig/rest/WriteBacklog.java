@@ -7,12 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 
 /**
- * The writes that the HTTP API of one node has admitted and not answered yet. The node is <i>overloaded</i> while many of them
+ * The writes that the HTTP API of one node has begun and not ended yet. The node is <i>overloaded</i> while many of them
  * are late, whatever they wait for. Then it admits a write only if its caller has less than an equal share in progress. That
  * limits the work that competes with heartbeats and health checks (ADR 0135). Thread-safe.
  */
@@ -46,25 +44,27 @@ final class WriteBacklog {
             this.lateAtMillis = lateAtMillis;
         }
 
-        /** Call this exactly once, when the write is answered or its client has left. */
+        /** Call this exactly once, when the operation has ended. */
         void end() {
             remove(this);
         }
     }
 
-    /**
-     * @param caller the names of its account
-     * @return null if the write must be rejected
-     */
-    synchronized @Nullable Admission admit(Set<String> caller) {
+    /** @param caller the names of its account */
+    synchronized boolean admits(Set<String> caller) {
         long nowMillis = clockMillis.getAsLong();
         countLateWrites(nowMillis);
         boolean hasItsShare = writesByCaller.getOrDefault(caller, 0) * writesByCaller.size() >= LATE_WRITES_MAX;
-        if (lateWrites >= LATE_WRITES_MAX && hasItsShare) {
+        boolean isRejected = lateWrites >= LATE_WRITES_MAX && hasItsShare;
+        if (isRejected) {
             warn(nowMillis);
-            return null;
         }
-        Admission admission = new Admission(caller, nowMillis + lateAfterMillis);
+        return !isRejected;
+    }
+
+    /** Counts a write that {@link #admits} has allowed. One that a filter of the application rejects never comes here. */
+    synchronized Admission begin(Set<String> caller) {
+        Admission admission = new Admission(caller, clockMillis.getAsLong() + lateAfterMillis);
         recent.add(admission);
         writesByCaller.merge(caller, 1, Integer::sum);
         return admission;

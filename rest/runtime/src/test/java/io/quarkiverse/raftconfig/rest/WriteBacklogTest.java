@@ -75,6 +75,7 @@ class WriteBacklogTest {
 
     /** Returns the writes that are admitted. */
     private List<Admission> send(String caller, int count) {
-        return Stream.generate(() -> backlog.admit(Set.of(caller))).limit(count).filter(Objects::nonNull).toList();
+        return Stream.generate(() -> backlog.admits(Set.of(caller)) ? backlog.begin(Set.of(caller)) : null).limit(count)
+                .filter(Objects::nonNull).toList();
     }
 }

@@ -138,6 +138,11 @@ final class CloseGuardedDisk implements Disk {
         }
 
         @Override
+        public void requirePresent() throws IOException {
+            file().requirePresent();
+        }
+
+        @Override
         public void close() throws IOException {
             if (created != null) {
                 created.close();

@@ -6,16 +6,23 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 
@@ -26,6 +33,9 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
 record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLock lock) implements Disk {
 
     private static final Pattern DIGIT = Pattern.compile("\\p{Nd}");
+    private static final Duration PAUSE = Duration.ofMillis(200);
+    /** Five minutes. */
+    private static final int PAUSES_MAX = 1_500;
 
     /**
      * Creates the directory if it does not exist, and locks it.
@@ -83,7 +93,7 @@ record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLock lock
     /** A directory can be opened only on POSIX; other file systems keep directories consistent themselves. */
     private static void sync(Path directory) throws IOException {
         if (isPosix(directory)) {
-            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            try (FileChannel channel = withDescriptor(directory, () -> FileChannel.open(directory, StandardOpenOption.READ))) {
                 channel.force(true);
             }
         }
@@ -108,7 +118,7 @@ record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLock lock
 
     @Override
     public List<String> list() throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
+        try (Stream<Path> files = withDescriptor(directory, () -> Files.list(directory))) {
             return files.map(DirectoryDisk::nameOf).distinct().toList();
         }
     }
@@ -129,21 +139,59 @@ record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLock lock
         if (Files.exists(file)) {
             return file;
         }
-        try (Stream<Path> files = Files.list(directory)) {
+        try (Stream<Path> files = withDescriptor(directory, () -> Files.list(directory))) {
             return files.filter(other -> nameOf(other).equals(name)).findFirst().orElse(file);
         }
     }
 
     @Override
     public DiskFile open(String name) throws IOException {
-        return new ChannelFile(FileChannel.open(find(name), opening));
+        return open(find(name), opening);
     }
 
     @Override
     public DiskFile create(String name) throws IOException {
-        return new ChannelFile(FileChannel.open(directory.resolve(name), Set.of(StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.READ, StandardOpenOption.WRITE),
-                attributes(directory, "rw-------")));
+        return open(directory.resolve(name), Set.of(StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.READ, StandardOpenOption.WRITE), attributes(directory, "rw-------"));
+    }
+
+    private DiskFile open(Path file, Set<OpenOption> options, FileAttribute<?>... attributes) throws IOException {
+        FileChannel channel = withDescriptor(directory, () -> FileChannel.open(file, options, attributes));
+        try {
+            return new ChannelFile(channel, file, keyOf(file));
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    /** Null on a file system without inodes. */
+    private static @Nullable Object keyOf(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+    }
+
+    interface Opening<T> {
+        T open() throws IOException;
+    }
+
+    /**
+     * Waits while the process has no free file descriptor, for instance because the application has too many connections. The
+     * attempt has changed nothing then, so the node only sees a slow disk.
+     */
+    static <T> T withDescriptor(Path directory, Opening<T> opening) throws IOException {
+        for (int pauses = 0;; pauses++) {
+            try {
+                return opening.open();
+            } catch (FileSystemException e) {
+                // Java has no type for EMFILE and ENFILE.
+                if (!String.valueOf(e.getReason()).startsWith("Too many open files") || pauses == PAUSES_MAX) {
+                    throw e;
+                } else if (pauses == 0) {
+                    RaftConfigLog.LOG.noFileDescriptor(directory.toString());
+                }
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }
     }
 
     @Override
@@ -167,7 +215,15 @@ record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLock lock
         lock.close();
     }
 
-    private record ChannelFile(FileChannel channel) implements DiskFile {
+    /** @param key of the file when it was opened */
+    private record ChannelFile(FileChannel channel, Path file, @Nullable Object key) implements DiskFile {
+        @Override
+        public void requirePresent() throws IOException {
+            if (!Objects.equals(key, keyOf(file))) {
+                throw new NoSuchFileException(file.toString(), null, "another file has replaced it");
+            }
+        }
+
         @Override
         public long size() throws IOException {
             return channel.size();

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.cluster.disk;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /**
@@ -46,5 +47,14 @@ interface Disk extends Closeable {
 
         /** Makes the written data and the size durable. */
         void force() throws IOException;
+
+        /**
+         * An open file can still be written after it was deleted, but nobody could open it again. From any thread.
+         *
+         * @throws NoSuchFileException if its name is gone, or belongs to another file now
+         */
+        default void requirePresent() throws IOException {
+            // Only a real directory is shared with other programs.
+        }
     }
 }

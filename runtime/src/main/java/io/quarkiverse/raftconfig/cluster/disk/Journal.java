@@ -131,6 +131,14 @@ final class Journal implements Closeable {
         file.force();
         sequence++;
         position += count;
+        file.requirePresent();
+    }
+
+    /** As {@link DiskFile#requirePresent}. */
+    void requirePresent() throws IOException {
+        for (DiskFile file : files) {
+            file.requirePresent();
+        }
     }
 
     @Override

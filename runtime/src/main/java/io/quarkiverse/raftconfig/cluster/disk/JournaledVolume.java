@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
@@ -126,6 +127,11 @@ final class JournaledVolume extends Volume {
     /** Overwrites what earlier commits have written to the journal. Called after {@link #replaceWith}. */
     void eraseJournal() throws IOException {
         committedJournal().erase();
+    }
+
+    /** As {@link Journal#requirePresent}. From any thread. */
+    void requirePresent() throws IOException {
+        Objects.requireNonNull(journal).requirePresent();
     }
 
     private Journal committedJournal() {

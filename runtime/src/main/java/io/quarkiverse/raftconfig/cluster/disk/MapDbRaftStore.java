@@ -309,6 +309,11 @@ public final class MapDbRaftStore implements RaftStore {
     }
 
     @Override
+    public void requirePresent() throws IOException {
+        volume.requirePresent();
+    }
+
+    @Override
     public void forgetBefore(SnapshotPoint point) {
         refuseIfClosed();
         orCloseForGood(() -> {

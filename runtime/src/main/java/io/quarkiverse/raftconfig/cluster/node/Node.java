@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.cluster.node;
 
 import java.time.Instant;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.trial.PastTrials;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
@@ -95,6 +98,12 @@ public interface Node {
     long nowMillis();
 
     TimeLimits limits();
+
+    /** As {@link NodeExecutors#workers}. They never reject a task. */
+    Executor workers();
+
+    /** As {@link NodeEventLoop#retrying}. */
+    Executor retrying(Executor threads);
 
     /** The status after the last change. */
     NodeStatus status();

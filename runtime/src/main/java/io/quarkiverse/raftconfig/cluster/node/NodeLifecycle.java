@@ -184,6 +184,10 @@ final class NodeLifecycle {
         founding.feed(new FoundingInput.TimePassed());
     }
 
+    void storeFailed(Throwable cause) {
+        availability.storeFailed(cause);
+    }
+
     void setWarmingUp(boolean isWarmingUp) {
         host.feed(new Input.WarmUp(isWarmingUp));
     }
@@ -278,6 +282,7 @@ final class NodeLifecycle {
     private void stepped() {
         leaderChanges.notifyOfChange();
         suspendIfStateIsWrong();
+        handOverIfUnfit();
         readBarrier.confirmIfDue();
         boolean isRemoved = host.isRemoved();
         if (isRemoved && !wasRemoved) {
@@ -294,7 +299,6 @@ final class NodeLifecycle {
         progress.update(applier.lastApplied(), host.core());
     }
 
-    /** A node with a wrong state hands over the leadership, unless there is no other voter. */
     private void suspendIfStateIsWrong() {
         snapshots.compareStateIfDue();
         DegradedStatus obstacle = applier.obstacle();
@@ -307,14 +311,21 @@ final class NodeLifecycle {
                 availability.degrade(obstacle, new IllegalStateException("the log is full"));
             }
         }
-        if (availability.suspended() != null && host.isLeader() && loop.nowMillis() >= handsOverAtMillis) {
+    }
+
+    /** A node that has a wrong state or is about to stop hands over the leadership, unless there is no other voter. */
+    private void handOverIfUnfit() {
+        boolean isSuspended = availability.suspended() != null;
+        if ((isSuspended || stopDelay.mustHandOver()) && host.isLeader() && loop.nowMillis() >= handsOverAtMillis) {
+            // The core chooses the voter that is most up to date, which is the quickest way.
+            ReplicaId successor = !isSuspended && handsOverAtMillis == Long.MIN_VALUE ? null : anyOtherVoter();
             handsOverAtMillis = loop.nowMillis() + settings.raft().electionTimeoutMillis();
             host.feed(new Input.Transfer(host.awaitAnswer(answer -> {
-            }), anyOtherVoter()));
+            }), successor));
         }
     }
 
-    /** Not the one that is most up to date: it may have a wrong state too, and would hand over to this node again. */
+    /** Not the one that is most up to date: it may be unfit too, and would hand over to this node again. */
     private @Nullable ReplicaId anyOtherVoter() {
         Membership now = host.core().membership();
         List<ReplicaId> others = now.replicas().stream().filter(it -> now.isVoter(it) && transport.isConnected(it)).toList();

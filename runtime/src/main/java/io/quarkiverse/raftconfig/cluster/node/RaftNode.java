@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
@@ -63,6 +64,7 @@ public final class RaftNode implements MemberNode {
     private final NodeLifecycle lifecycle;
     private final NodeRequests requests;
     private final WorkTimeMetrics times;
+    private final Executor workers;
     private final int inFlightMax;
     private final Semaphore writes;
     private final Semaphore reads;
@@ -86,6 +88,7 @@ public final class RaftNode implements MemberNode {
     private RaftNode(NodeSettings settings, Ports ports, RandomGenerator random) {
         this.loop = ports.loop();
         this.times = ports.times();
+        this.workers = loop.retrying(ports.executors().workers());
         Recovered recovered = ports.store().recovered();
         this.state = NodeSnapshots.stateAtStart(ports.store(), recovered);
         this.notifier = new ListenerNotifier(ports.executors().notifier(), ports.store().identity().nodeId());
@@ -199,6 +202,11 @@ public final class RaftNode implements MemberNode {
         return lifecycle.stopDelay.begin(timeoutMillis);
     }
 
+    /** Degrades this node, because its store has failed outside of a write. From any thread. */
+    public void storeFailed(Throwable cause) {
+        NodeEventLoop.unlessStopped(() -> loop.execute(() -> lifecycle.storeFailed(cause)));
+    }
+
     @Override
     public CompletionStage<Position> takeSnapshot(long timeoutMillis) {
         return begin(writes, timeoutMillis, lifecycle::takeSnapshot);
@@ -242,6 +250,16 @@ public final class RaftNode implements MemberNode {
     @Override
     public long nowMillis() {
         return loop.nowMillis();
+    }
+
+    @Override
+    public Executor workers() {
+        return workers;
+    }
+
+    @Override
+    public Executor retrying(Executor threads) {
+        return loop.retrying(threads);
     }
 
     @Override

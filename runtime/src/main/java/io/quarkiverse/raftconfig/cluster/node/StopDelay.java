@@ -6,6 +6,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
 import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
@@ -13,11 +15,13 @@ import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.raft.Input;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
- * Delays the stop of a node without which the cluster has no majority, until another voter connects or the timeout expires.
- * If all connected members are stopping, none of them waits.
+ * Delays the stop of the application. A node without which the cluster has no majority waits until another voter connects or
+ * the timeout expires. If all connected members are stopping, none of them waits. A leader also waits briefly for its
+ * successor: the node itself stops last, which takes a minute if the workers of the application hang.
  */
 final class StopDelay extends NodeComponent {
     private static final int CHECK_MILLIS = 100;
@@ -34,6 +38,27 @@ final class StopDelay extends NodeComponent {
     /** As {@link MemberNode#delayStop}. From any thread. */
     CompletionStage<Void> begin(long timeoutMillis) {
         isToStop = true;
+        CompletableFuture<Void> handedOver = CompletableFuture.completedFuture(loop.limits().handOverMillis())
+                .thenComposeAsync(this::awaitSuccessor, loop::execute).handle((reason, failure) -> null);
+        return CompletableFuture.allOf(handedOver, awaitMajority(timeoutMillis));
+    }
+
+    /** Whether this node is about to stop, and another voter could lead instead. */
+    boolean mustHandOver() {
+        return isToStop && !availability.isStopping() && host.core().membership().replicas().stream()
+                .anyMatch(it -> host.core().membership().isVoter(it) && transport.isConnected(it));
+    }
+
+    private CompletableFuture<@Nullable String> awaitSuccessor(long timeoutMillis) {
+        if (!host.isLeader() || !mustHandOver()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        // The hand-over begins with the next step.
+        host.feed(new Input.TimePassed());
+        return services.awaiter().until(() -> host.otherLeader() != null, loop.nowMillis() + timeoutMillis);
+    }
+
+    private CompletableFuture<Void> awaitMajority(long timeoutMillis) {
         CompletableFuture<Void> over = new CompletableFuture<>();
         MemberStatus now = status.get();
         if (!now.isNeededForMajority()) {

@@ -11,6 +11,11 @@ public record DegradedStatus(Cause cause, String reason) {
             "the state of this node differs from that of a majority. It is replaced by a snapshot of the leader; if this happens "
                     + "again, run the same version on all nodes");
 
+    public static final DegradedStatus OUT_OF_MEMORY = new DegradedStatus(Cause.FAILURE, "the process has run out of memory");
+    public static final DegradedStatus DATA_DELETED = new DegradedStatus(Cause.FAILURE,
+            "its data directory was deleted. If no other member has the data, save it before the restart: "
+                    + "raft-config backup --local FILE");
+
     /** What an operator can do depends on it. */
     public enum Cause {
         /** It may pass by itself. */

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.ports;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
@@ -26,12 +27,20 @@ public interface NodeEventLoop {
         return TimeLimits.PRODUCTION;
     }
 
+    /** The same threads, as a {@link RetryingExecutor}. */
+    default Executor retrying(Executor threads) {
+        return new RetryingExecutor(threads, task -> schedule(RetryingExecutor.PAUSE_MILLIS, task));
+    }
+
     interface Timer {
         /** The task does not run any more, if it has not begun. */
         void cancel();
     }
 
-    /** Gives a task to a thread, unless that has ended with the node or the application. */
+    /**
+     * Gives a task to the loop or to one of the {@link NodeExecutors}, unless the node has stopped. Other executors also reject
+     * tasks for a while, so they need {@link #retrying}.
+     */
     static void unlessStopped(Runnable giveTask) {
         try {
             giveTask.run();

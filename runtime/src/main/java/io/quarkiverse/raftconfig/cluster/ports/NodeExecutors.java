@@ -3,13 +3,18 @@ package io.quarkiverse.raftconfig.cluster.ports;
 import java.util.concurrent.Executor;
 
 /**
- * Executors for work that would block the loop. Each runs its tasks one after the other, in the order given, and never
- * interrupts one: an interrupt closes a file for good.
+ * Executors for work that would block the loop. None of them interrupts a task, because that closes a file for good. The first
+ * three run their tasks one after the other, in the order given.
  *
- * @param store the only one that writes the log
- * @param files writes snapshot files, which may take long
- * @param notifier calls listeners, which may take even longer
- * @param close lets them accept no more tasks; those given before are still done. Does not wait for them
+ * @param store the only thread that uses the log
+ * @param files writes and reads snapshots
+ * @param notifier calls the listeners
+ * @param workers a few threads for all other work, such as plans and large requests. A task must not wait for another one
+ * @param close lets the first three finish their tasks, and end
  */
-public record NodeExecutors(Executor store, Executor files, Executor notifier, Runnable close) {
+public record NodeExecutors(Executor store, Executor files, Executor notifier, Executor workers, Runnable close) {
+    /** For a node whose notifier also does the work of the workers. */
+    public NodeExecutors(Executor store, Executor files, Executor notifier, Runnable close) {
+        this(store, files, notifier, notifier, close);
+    }
 }

@@ -97,6 +97,15 @@ public interface RaftStore extends AutoCloseable {
     }
 
     /**
+     * Checks that nobody has deleted the store. {@link #persist} checks that too. From any thread.
+     *
+     * @throws java.nio.file.NoSuchFileException if a start would not find the store
+     */
+    default void requirePresent() throws IOException {
+        // A store in memory can't be deleted.
+    }
+
+    /**
      * Idempotent, and from any thread. A snapshot that is being written fails. On return nothing is written any more, so that
      * another store can be opened in the same directory.
      */

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 import io.netty.channel.Channel;
+import io.quarkiverse.raftconfig.compat.DedicatedVertx;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpConnection;
@@ -18,8 +19,8 @@ final class HandshakeLimitedServer {
     private final VertxLoop loop;
     private final HandshakeLimiter limiter;
     private final HttpServer http;
-    /** The listening channel; known from the first connection on. */
-    private @Nullable Channel acceptor;
+    /** The listening channel; null until the port opens. */
+    private volatile @Nullable Channel acceptor;
 
     HandshakeLimitedServer(VertxLoop loop, HttpServerOptions options, HandshakeLimiter limiter) {
         this.loop = loop;
@@ -28,9 +29,16 @@ final class HandshakeLimitedServer {
     }
 
     Future<HttpServer> listen(Handler<HttpConnection> connected, Handler<HttpServerRequest> requested) {
-        loop.guard((channel, protocol) -> {
-            acceptor = channel.parent();
-            limiter.accept(channel, protocol);
+        loop.guard(new DedicatedVertx.Door() {
+            @Override
+            public void opens(Channel port) {
+                acceptor = port;
+            }
+
+            @Override
+            public void accept(Channel channel, Runnable protocol) {
+                limiter.accept(channel, protocol);
+            }
         });
         return http.connectionHandler(connected).requestHandler(requested).listen();
     }

@@ -47,12 +47,15 @@ public final class VertxLoop implements NodeEventLoop, AutoCloseable {
     /** Vert.x documents milliseconds, but counts nanoseconds (4.5.31). */
     private static final int HOSTS_FILE_REFRESH_NANOS = 1_000_000_000;
 
+    private static final ThreadLocal<Boolean> IS_LOOP = new ThreadLocal<>();
+
     private final NamedThreadFactory threads;
     private final DedicatedVertx dedicated;
     private final Vertx vertx;
     private final Context context;
     private final Thread thread;
     private final TimeLimits limits;
+    private volatile boolean hasLostTask;
 
     public VertxLoop() {
         this(THREAD_NAME);
@@ -69,10 +72,18 @@ public final class VertxLoop implements NodeEventLoop, AutoCloseable {
         dedicated = QuarkusCompat.CURRENT.startVertx(options(), threads);
         vertx = dedicated.vertx();
         // A failed task must not end the loop.
-        vertx.exceptionHandler(failure -> LOG.error("A task on the loop failed", failure));
+        vertx.exceptionHandler(failure -> {
+            if (failure instanceof Error) {
+                hasLostTask = true;
+            }
+            LOG.error("A task on the loop failed", failure);
+        });
         context = vertx.getOrCreateContext();
         CompletableFuture<Thread> running = new CompletableFuture<>();
-        context.runOnContext(ignored -> running.complete(Thread.currentThread()));
+        context.runOnContext(ignored -> {
+            IS_LOOP.set(true);
+            running.complete(Thread.currentThread());
+        });
         thread = running.join();
     }
 
@@ -120,6 +131,16 @@ public final class VertxLoop implements NodeEventLoop, AutoCloseable {
     /** For TLS handshakes. */
     Executor worker() {
         return dedicated.worker();
+    }
+
+    /** Whether the current thread is that of any loop of this class. */
+    public static boolean isAnyCurrent() {
+        return IS_LOOP.get() != null;
+    }
+
+    /** Whether one of its threads has died, or a task has ended with an {@link Error}, usually because the heap was full. */
+    public boolean isBroken() {
+        return hasLostTask || threads.hasLostLoop();
     }
 
     public boolean isCurrent() {

@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -17,7 +14,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
 import io.quarkiverse.raftconfig.cluster.trial.Observation;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
@@ -26,28 +22,26 @@ import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkus.arc.Arc;
 
 /**
- * During a trial, finds out from inside whether the application is healthy. It has a thread of its own, which exists only
- * then: an application that hangs may have no other one left.
+ * During a trial, finds out from inside whether the application is healthy. It does not use the workers of the
+ * application: an application that hangs may have none left.
  */
 public final class TrialHealthMonitor {
-    private static final long THREAD_SECONDS = 10;
-
-    private final ExecutorService thread;
+    private final Executor threads;
     /** Whether the checks are running. A busy thread does not show that: it becomes idle a moment after they end. */
     private final AtomicBoolean isJudging = new AtomicBoolean();
     private final Supplier<List<TrialHealthProbe>> probes;
     private final TimeLimits limits;
 
-    TrialHealthMonitor(ThreadFactory threads, Supplier<List<TrialHealthProbe>> probes, TimeLimits limits) {
-        this.thread = new ThreadPoolExecutor(0, 1, THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+    TrialHealthMonitor(Executor threads, Supplier<List<TrialHealthProbe>> probes, TimeLimits limits) {
+        this.threads = threads;
         this.probes = probes;
         this.limits = limits;
     }
 
     /** Asks each bean that is a {@link TrialHealthProbe}, and checks the live values. */
-    public static TrialHealthMonitor ofApplication(LiveValues values, TimeLimits limits) {
+    public static TrialHealthMonitor ofApplication(Executor threads, LiveValues values, TimeLimits limits) {
         TrialHealthProbe ofValues = new OfLiveValues(values);
-        return new TrialHealthMonitor(task -> NodeThreads.daemon("raft-config-trial", task),
+        return new TrialHealthMonitor(threads,
                 () -> Stream.concat(Stream.of(ofValues), Arc.container().select(TrialHealthProbe.class).stream()).toList(),
                 limits);
     }
@@ -58,7 +52,7 @@ public final class TrialHealthMonitor {
             return CompletableFuture.completedFuture(hangs(now));
         }
         // The timeout completes a copy, because a future that is complete skips its action.
-        return CompletableFuture.supplyAsync(() -> probe(now, phase), thread)
+        return CompletableFuture.supplyAsync(() -> probe(now, phase), threads)
                 .whenComplete((sample, failure) -> isJudging.set(false))
                 .copy().completeOnTimeout(hangs(now), limits.sampleSeconds(), TimeUnit.SECONDS);
     }

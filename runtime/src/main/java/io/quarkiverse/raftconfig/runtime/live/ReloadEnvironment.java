@@ -2,7 +2,9 @@ package io.quarkiverse.raftconfig.runtime.live;
 
 import java.lang.reflect.Member;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +24,11 @@ import io.smallrye.config.SmallRyeConfig;
  *
  * @param state what {@code source} shows
  * @param application loads the application's classes
+ * @param retrying makes an executor repeat the tasks that it rejects
  */
 public record ReloadEnvironment(RaftConfigSource source, Supplier<StateWithTrial> state, LiveValues values, Schema schema,
         ConfigReadTracker reads,
-        PropertyReaderFinder readers, HeldValues held, ClassLoader application) {
+        PropertyReaderFinder readers, HeldValues held, ClassLoader application, UnaryOperator<Executor> retrying) {
     /** @param isMadeLive whether the work is live only because of the setting {@code live}, and so gets the held values */
     RecordedInputs newInputs(boolean isMadeLive) {
         return new RecordedInputs(source, isMadeLive ? held::in : newest -> newest);

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
@@ -68,6 +69,10 @@ public class ReloadScheduler implements LiveComponent {
         return thread;
     }
 
+    private Executor retrying(Executor threads) {
+        return environment().retrying().apply(threads);
+    }
+
     private ReloadEnvironment environment() {
         return Objects.requireNonNull(context.environment());
     }
@@ -110,7 +115,7 @@ public class ReloadScheduler implements LiveComponent {
             isUpdating = true;
         }
         List<InjectableBean<?>> others = beans(it -> all && !BeanCreation.isMapping(it) && !BeanCreation.isAnnotated(it));
-        CompletableFuture.runAsync(() -> inRequest(() -> others.forEach(context::createFirst)), workers)
+        CompletableFuture.runAsync(() -> inRequest(() -> others.forEach(context::createFirst)), retrying(workers))
                 .thenCompose(created -> catchUp()).completeOnTimeout(null, START_SECONDS_MAX, TimeUnit.SECONDS).join();
     }
 
@@ -146,7 +151,7 @@ public class ReloadScheduler implements LiveComponent {
             beginRound();
         }
         return settings.isEmpty() ? beans
-                : CompletableFuture.allOf(beans, CompletableFuture.runAsync(this::updateSettings, timer));
+                : CompletableFuture.allOf(beans, CompletableFuture.runAsync(this::updateSettings, retrying(timer)));
     }
 
     private void updateSettings() {
@@ -182,14 +187,16 @@ public class ReloadScheduler implements LiveComponent {
 
     private synchronized void inBackground(Runnable work) {
         if (isUpdating) {
-            workers.execute(work);
+            retrying(workers).execute(work);
         }
     }
 
     private synchronized void keepTicking() {
         if (isUpdating && !isTicking && (running != null || context.hasWork())) {
             isTicking = true;
-            var unused = timer.schedule(this::tick, 1, TimeUnit.SECONDS);
+            retrying(task -> {
+                var unused = timer.schedule(task, 1, TimeUnit.SECONDS);
+            }).execute(this::tick);
         }
     }
 
@@ -220,7 +227,7 @@ public class ReloadScheduler implements LiveComponent {
     private synchronized void destroyUnused() {
         List<BeanCreation> unused = isUpdating ? context.takeUnused() : List.of();
         if (!unused.isEmpty()) {
-            workers.execute(() -> unused.forEach(BeanCreation::destroy));
+            retrying(workers).execute(() -> unused.forEach(BeanCreation::destroy));
         }
     }
 

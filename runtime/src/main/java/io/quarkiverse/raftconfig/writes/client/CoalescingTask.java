@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.writes.client;
 
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -13,12 +12,12 @@ public final class CoalescingTask {
     private final Executor workers;
     private final AtomicInteger requested = new AtomicInteger();
 
+    /** @param workers must not reject a task while the node runs */
     public CoalescingTask(Runnable task, Executor workers) {
         this.task = task;
         this.workers = workers;
     }
 
-    /** @throws RejectedExecutionException if the workers have ended */
     public void request() {
         if (requested.getAndIncrement() == 0) {
             workers.execute(this::run);

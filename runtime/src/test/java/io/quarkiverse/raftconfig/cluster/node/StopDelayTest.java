@@ -113,6 +113,22 @@ class StopDelayTest {
         assertMillis(delay, TIMEOUT_MILLIS + 1_000);
     }
 
+    @Test
+    void aLeaderHandsOverBeforeItsApplicationStops() {
+        // given all three voters
+        cluster.start(missing);
+        cluster.await(() -> cluster.node(missing).status().caughtUp());
+        NodeId leader = cluster.leader();
+
+        // when
+        assertMillis(delay(leader), 100);
+
+        // then another one leads, and keeps that role while the application takes a minute
+        NodeId successor = cluster.leader();
+        cluster.time().passMillis(60_000);
+        assertThat(cluster.leader()).isEqualTo(successor).isNotEqualTo(leader);
+    }
+
     private CompletableFuture<Void> delay(NodeId node) {
         return cluster.node(node).delayStop(TIMEOUT_MILLIS).toCompletableFuture();
     }
@@ -120,4 +136,5 @@ class StopDelayTest {
     private void assertMillis(CompletableFuture<Void> delay, long millisMax) {
         assertThat(cluster.time().passUntil(delay::isDone, millisMax)).as("ends within %d ms", millisMax).isTrue();
     }
+
 }

@@ -13,6 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -49,6 +52,7 @@ public final class VirtualCluster {
     private final SortedMap<NodeId, String> members = new TreeMap<>();
     private UnaryOperator<NodeSettings> settings = UnaryOperator.identity();
     private BooleanSupplier clocksMove = () -> false;
+    private BooleanSupplier rejectsTask = () -> false;
     private final Set<NodeId> ofAnotherBuild = new TreeSet<>();
 
     /** One node across all its processes. */
@@ -163,15 +167,38 @@ public final class VirtualCluster {
         }
         SimLoop loop = new SimLoop(time, () -> clocksMove.getAsBoolean());
         VirtualExecutors lanes = new VirtualExecutors(time, () -> 120 + random.nextLong(30));
+        NodeExecutors threads = withWorkers(lanes.executors());
         InMemoryRaftStore store = replica.disk.open();
         NodeSettings nodeSettings = settings.apply(TestSettings.of(SETTINGS.raft(), listed, SETTINGS.snapshotEntries(),
                 SETTINGS.snapshotBytes(), SETTINGS.inFlightMax(), SETTINGS.idempotencyKeysMax(),
                 SETTINGS.idempotencyAgeMillis()));
         loop.ofAnotherBuild(ofAnotherBuild.contains(id));
         AnotherBuild.runs(ofAnotherBuild.contains(id), () -> replica.life = new Life(loop, lanes, store,
-                RaftNode.start(nodeSettings, new RaftNode.Ports(loop, lanes.executors(), store, network.transport(loop), times),
+                RaftNode.start(nodeSettings, new RaftNode.Ports(loop, threads, store, network.transport(loop), times),
                         random.split())));
         return node(id);
+    }
+
+    /** While {@code when} is true for a task, the workers of a node reject it. */
+    public void rejectTasks(BooleanSupplier when) {
+        rejectsTask = when;
+    }
+
+    public NodeExecutors withWorkers(NodeExecutors all) {
+        return new NodeExecutors(all.store(), all.files(), all.notifier(), rejecting(all.workers()), all.close());
+    }
+
+    /** Rejects tasks as {@link #rejectTasks} says, in the two ways of a real pool. */
+    public Executor rejecting(Executor threads) {
+        return task -> {
+            if (!rejectsTask.getAsBoolean()) {
+                threads.execute(task);
+            } else if (random.nextBoolean()) {
+                throw new RejectedExecutionException("the queue is full");
+            } else {
+                throw new OutOfMemoryError("unable to create native thread");
+            }
+        };
     }
 
     /** Kills the process: what was not durable is lost. */

@@ -22,7 +22,8 @@ import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 class TrialHealthMonitorTest {
     /** The monitor's thread waits until a test completes this. */
     private final CompletableFuture<List<TrialHealthProbe>> probes = new CompletableFuture<>();
-    private final TrialHealthMonitor monitor = new TrialHealthMonitor(Thread::new, probes::join, new TimeLimits(20));
+    private final TrialHealthMonitor monitor = new TrialHealthMonitor(task -> new Thread(task).start(), probes::join,
+            new TimeLimits(20));
 
     @Test
     void theFirstProbeThatFindsAProblemGivesTheReason() {
@@ -54,7 +55,8 @@ class TrialHealthMonitorTest {
     @Tag("core")
     void aCheckThatHangsIsReportedUntilItReturns() {
         // given a sample that has timed out
-        TrialHealthMonitor hasty = new TrialHealthMonitor(Thread::new, probes::join, TimeLimits.PRODUCTION);
+        TrialHealthMonitor hasty = new TrialHealthMonitor(task -> new Thread(task).start(), probes::join,
+                TimeLimits.PRODUCTION);
         HealthSample timedOut = hasty.sampleHealth(0, Phase.TRYING).toCompletableFuture().join();
         assertThat(timedOut.problem()).contains("did not answer");
 
@@ -75,7 +77,7 @@ class TrialHealthMonitorTest {
         TrialHealthMonitor late = new TrialHealthMonitor(task -> new Thread(() -> {
             start.acquireUninterruptibly();
             task.run();
-        }), List::of, TimeLimits.PRODUCTION);
+        }).start(), List::of, TimeLimits.PRODUCTION);
         assertThat(late.sampleHealth(0, Phase.TRYING).toCompletableFuture().join().problem()).contains("did not answer");
 
         // when the thread begins, then the application is well again

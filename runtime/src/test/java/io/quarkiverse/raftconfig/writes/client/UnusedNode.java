@@ -3,6 +3,8 @@ package io.quarkiverse.raftconfig.writes.client;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
@@ -26,6 +28,16 @@ abstract class UnusedNode implements MemberNode {
 
     /** Calls wait on the real clock, and a stall of the machine must not end them. */
     TimeLimits limits = new TimeLimits(10);
+
+    @Override
+    public Executor workers() {
+        return ForkJoinPool.commonPool();
+    }
+
+    @Override
+    public Executor retrying(Executor threads) {
+        return threads;
+    }
 
     @Override
     public TimeLimits limits() {

@@ -22,6 +22,7 @@ import jakarta.ws.rs.core.UriInfo;
 import org.jboss.resteasy.reactive.server.jaxrs.HttpHeadersImpl;
 import org.jspecify.annotations.Nullable;
 
+import io.netty.handler.codec.http.QueryStringEncoder;
 import io.quarkiverse.raftconfig.rest.ApiResource;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
@@ -30,7 +31,6 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
-import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -188,6 +188,7 @@ final class Exchange {
         private RoutingContext context() {
             return standIn(RoutingContext.class, (name, arguments) -> switch (name) {
                 case "get" -> attributes.get(arguments[0]);
+                case "remove" -> attributes.remove(arguments[0]);
                 case "put" -> {
                     attributes.put(arguments[0], arguments[1]);
                     yield context();
@@ -198,17 +199,17 @@ final class Exchange {
                 }
 
                 case "request" -> standIn(HttpServerRequest.class,
-                        (asked, none) -> asked.equals("params") ? parameters() : HttpMethod.valueOf(method));
+                        (asked, none) -> asked.equals("query") ? queryString() : HttpMethod.valueOf(method));
                 case "response" -> response();
                 case "vertx" -> vertx();
                 default -> throw new UnsupportedOperationException(name);
             });
         }
 
-        private MultiMap parameters() {
-            MultiMap parameters = MultiMap.caseInsensitiveMultiMap();
-            query.forEach(parameters::add);
-            return parameters;
+        private String queryString() {
+            QueryStringEncoder encoder = new QueryStringEncoder("");
+            query.forEach((name, values) -> values.forEach(value -> encoder.addParam(name, value)));
+            return encoder.toString().replaceFirst("^\\?", "");
         }
 
         private HttpServerResponse response() {

@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,7 +45,6 @@ import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /**
  * Members that run the application {@code shop}, and followers, in virtual time. The shop declares each {@link Name} as text,
@@ -63,16 +63,6 @@ final class Installation {
     private static final long TIMEOUT_MILLIS = 5_000;
     /** Nodes learn within this time which applications run on the others. */
     private static final long SETTLE_MILLIS = 200;
-
-    static {
-        // What the HTTP API gives to a worker thread runs at once.
-        Infrastructure.setDefaultExecutor(new ScheduledThreadPoolExecutor(0) {
-            @Override
-            public void execute(Runnable task) {
-                task.run();
-            }
-        });
-    }
 
     private final VirtualCluster cluster;
     private final Safeguard safeguard;
@@ -217,6 +207,12 @@ final class Installation {
         time().passMillis(SETTLE_MILLIS);
     }
 
+    /** As {@link VirtualCluster#rejectTasks}. Returns a pool of an application that rejects tasks in the same way. */
+    Executor rejectTasks(BooleanSupplier when) {
+        cluster.rejectTasks(when);
+        return cluster.rejecting(clock::execute);
+    }
+
     void crash(WiredNode member) {
         cluster.crash(new NodeId(member.id()));
     }
@@ -227,7 +223,8 @@ final class Installation {
 
     private WiredNode follow(Deployment deployment, FeedTransport transport, @Nullable ApplicationToken token) {
         SimLoop loop = newLoop();
-        NodeExecutors executors = new NodeExecutors(loop::execute, loop::execute, loop::execute, loop::kill);
+        NodeExecutors executors = cluster
+                .withWorkers(new NodeExecutors(loop::execute, loop::execute, loop::execute, loop::kill));
         SplittableRandom random = new SplittableRandom(nodes.size());
         FollowerNode follower = new FollowerNode(new NodeId(deployment.name() + "-follower"),
                 new FollowerNode.Ports(loop, executors, transport, FollowerNode.Keeper.NONE, cluster.times()), 0, null,

@@ -7,12 +7,14 @@ import java.util.stream.Stream;
 
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTransformation;
+import org.jboss.jandex.AnnotationValue;
 import org.jboss.jandex.ClassInfo;
 import org.jboss.jandex.IndexView;
 import org.jboss.jandex.MethodInfo;
 
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
 import io.quarkiverse.raftconfig.rest.ApiResource;
+import io.quarkus.builder.item.SimpleBuildItem;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;
@@ -41,14 +43,29 @@ public final class BlockingFiltersProcessor {
     private static final Pattern PLATFORM = Pattern
             .compile("(org\\.jboss\\.resteasy|io\\.smallrye|io\\.quarkus\\..*\\.runtime)\\..*");
 
+    /** The filters run on the workers of the node, and not on those of the application. */
+    public static final class FiltersOnOwnWorkers extends SimpleBuildItem {
+    }
+
     @BuildStep
-    void runOnWorkers(CombinedIndexBuildItem combined, BuildProducer<AnnotationsTransformerBuildItem> transformers) {
+    void runOnWorkers(CombinedIndexBuildItem combined, BuildProducer<AnnotationsTransformerBuildItem> transformers,
+            BuildProducer<FiltersOnOwnWorkers> ownWorkers) {
         IndexView index = combined.getIndex();
         if (filters(index).anyMatch(type -> !PLATFORM.matcher(type.name().toString()).matches())
                 && resourceMethods(index).anyMatch(BlockingFiltersProcessor::blocks)) {
             transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forClasses()
                     .whenClass(ApiResource.class).transform(resource -> resource.add(Blocking.class))));
+            // Such a filter needs the event loop, and only Quarkus REST knows when the last of them has run.
+            if (index.getAnnotations(FILTER_ANNOTATIONS.get(0)).stream().noneMatch(BlockingFiltersProcessor::needsEventLoop)) {
+                ownWorkers.produce(new FiltersOnOwnWorkers());
+            }
         }
+    }
+
+    private static boolean needsEventLoop(AnnotationInstance filter) {
+        AnnotationValue nonBlocking = filter.value("nonBlocking");
+        return nonBlocking != null && nonBlocking.asBoolean()
+                && !PLATFORM.matcher(filter.target().asMethod().declaringClass().name().toString()).matches();
     }
 
     private static Stream<ClassInfo> filters(IndexView index) {

@@ -2,7 +2,9 @@ package io.quarkiverse.raftconfig.rest.deployment;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import jakarta.inject.Singleton;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.deployment.NodeConfiguredBuildItem;
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
 import io.quarkiverse.raftconfig.rest.ApiResource;
+import io.quarkiverse.raftconfig.rest.FirstRestFilter;
 import io.quarkiverse.raftconfig.rest.RequestFilter;
 import io.quarkiverse.raftconfig.rest.access.Authentication;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
@@ -49,6 +52,7 @@ import io.quarkus.maven.dependency.ArtifactCoords;
 import io.quarkus.resteasy.reactive.common.deployment.ApplicationResultBuildItem;
 import io.quarkus.resteasy.reactive.server.deployment.ResteasyReactiveDeploymentInfoBuildItem;
 import io.quarkus.resteasy.reactive.spi.AdditionalResourceClassBuildItem;
+import io.quarkus.resteasy.reactive.spi.ContainerRequestFilterBuildItem;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.metrics.MetricsFactory;
 import io.quarkus.smallrye.openapi.deployment.spi.AddToOpenAPIDefinitionBuildItem;
@@ -98,6 +102,18 @@ public final class RestProcessor {
                 .build());
     }
 
+    @BuildStep
+    List<ContainerRequestFilterBuildItem> firstRestFilters() {
+        return List.of(restFilter(FirstRestFilter.class, Integer.MIN_VALUE),
+                restFilter(FirstRestFilter.ToWorker.class, Integer.MIN_VALUE + 1));
+    }
+
+    private static ContainerRequestFilterBuildItem restFilter(Class<?> filter, int priority) {
+        return new ContainerRequestFilterBuildItem.Builder(filter.getName()).setPriority(priority)
+                .setNameBindingNames(Set.of(FirstRestFilter.Bound.class.getName())).setNonBlockingRequired(true)
+                .setRegisterAsBean(true).build();
+    }
+
     /** The class is named as text, because it can't be loaded without Micrometer. */
     @BuildStep
     void webhookMetrics(Optional<MetricsCapabilityBuildItem> metrics, BuildProducer<AdditionalBeanBuildItem> beans) {
@@ -145,7 +161,8 @@ public final class RestProcessor {
     @Consume(NodeConfiguredBuildItem.class)
     void requestFilter(RaftConfigBuildTimeConfig config, LaunchModeBuildItem launchMode, RestRecorder recorder,
             HttpRootPathBuildItem root, ResteasyReactiveDeploymentInfoBuildItem rest, ApplicationResultBuildItem application,
-            Capabilities capabilities, BuildProducer<RouteBuildItem> routes) {
+            Optional<BlockingFiltersProcessor.FiltersOnOwnWorkers> blockingFilters, Capabilities capabilities,
+            BuildProducer<RouteBuildItem> routes) {
         if (!isKept(application)) {
             LOG.warnf(
                     "The HTTP API of quarkus-raft-config is not available, because the jakarta.ws.rs.core.Application of this "
@@ -160,7 +177,7 @@ public final class RestProcessor {
             recorder.turnOffApprovals();
         }
         routes.produce(root.routeBuilder().orderedRoute(path + "/*", RouteConstants.ROUTE_ORDER_UPLOAD_LIMIT - 1)
-                .handler(recorder.requestFilter(root.resolvePath(path), secured)).build());
+                .handler(recorder.requestFilter(root.resolvePath(path), secured, blockingFilters.isPresent())).build());
         if (secured) {
             routes.produce(root.routeBuilder().orderedRoute(path + "/*", BEFORE_AUTHENTICATION)
                     .handler(recorder.adminCredentials()).build());

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.RestAssured;
@@ -108,8 +109,8 @@ class LargeResponseSenderTest {
     static class TinyHeap {
         @Produces
         @Singleton
-        MemoryBudget budget() {
-            return new MemoryBudget(160 << 20);
+        MemoryBudget budget(Node node) {
+            return new MemoryBudget(160 << 20, node.workers());
         }
     }
 }

@@ -287,7 +287,16 @@ public class PropertiesApiChapter {
     }
 
     @Test
-    void aSemicolonIsAPartOfAParameter() {
+    void aSemicolonSeparatesOnlyBeforeTheNameOfAParameter() throws IOException {
+        text("1").urlEncodingEnabled(false).put(LIST + "/semicolon?comment=x;dryRun=true").then().statusCode(200);
+        given().get(ONE, "semicolon").then().statusCode(404);
+
+        for (String comment : List.of("a;b", "a;b=c", "a;dryRun", ";")) {
+            text("1").urlEncodingEnabled(false).put(LIST + "/semicolon?comment=" + comment).then().statusCode(201)
+                    .body("comment", equalTo(comment));
+            given().delete(ONE, "semicolon");
+        }
+        assertThat(rawGet("/semicolon?revision=%zz")).startsWith("HTTP/1.1 400 ");
         text("1").urlEncodingEnabled(false).put(LIST + "/semicolon?comment=a;dryRun%3Dtrue").then().statusCode(201)
                 .body("comment", equalTo("a;dryRun=true"));
         given().delete(ONE, "semicolon");

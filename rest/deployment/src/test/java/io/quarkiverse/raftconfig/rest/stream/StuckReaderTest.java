@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.rest.http.LargeChange;
 import io.quarkiverse.raftconfig.rest.http.MemoryBudget;
 import io.quarkiverse.raftconfig.rest.http.SlowReader;
@@ -90,8 +91,8 @@ class StuckReaderTest {
     static class Times {
         @Produces
         @Singleton
-        MemoryBudget budget() {
-            return new MemoryBudget(160 << 20);
+        MemoryBudget budget(Node node) {
+            return new MemoryBudget(160 << 20, node.workers());
         }
 
         @Produces

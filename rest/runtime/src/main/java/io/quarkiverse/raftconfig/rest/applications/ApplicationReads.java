@@ -32,11 +32,11 @@ import io.quarkiverse.raftconfig.rest.http.PageCursor;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
+import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Asks one instance of an application what it declares, and which stored properties it uses. */
 public record ApplicationReads(Node node, NameRules names) {
@@ -103,7 +103,7 @@ public record ApplicationReads(Node node, NameRules names) {
                 return Responses.ok(found.size() <= limit ? view
                         : view.put("next", new PageCursor(state.revision(), page.get(limit - 1).name()).toString()));
             });
-        }).runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
+        }).runSubscriptionOn(call.memory().workers());
     }
 
     private ObjectNode view(ApplicationBuild build, long revision, List<Property> page, CheckResult checkResult) {
@@ -143,7 +143,8 @@ public record ApplicationReads(Node node, NameRules names) {
     private Uni<FeedResponse.Checked> ask(ApplicationBuild build, CheckRequest checkRequest) {
         FeedRequest.Check request = new FeedRequest.Check(build, checkRequest.values(), checkRequest);
         long timeoutMillis = node.limits().request().toMillis();
-        return Responses.onWorker(() -> MembershipOperations.requireMember(node).applications().ask(request, timeoutMillis))
+        return RequestWorkers
+                .outcomeOf(node, () -> MembershipOperations.requireMember(node).applications().ask(request, timeoutMillis))
                 .map(response -> {
                     if (response instanceof FeedResponse.Checked checked) {
                         return checked;

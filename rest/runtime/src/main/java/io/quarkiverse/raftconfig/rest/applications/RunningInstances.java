@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
-import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
 import io.smallrye.mutiny.Uni;
 
 /**
@@ -32,7 +32,8 @@ record RunningInstances(FeedFrame.Census census, List<String> missingMembers) {
         answers.put(status.identity().nodeId(), applications.census().toCompletableFuture());
         status.membership().replicas().forEach(replica -> answers.computeIfAbsent(replica.node(),
                 member -> applications.censusOf(member, node.limits().censusMillis()).toCompletableFuture()));
-        return Responses.onWorker(() -> CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new)))
+        return RequestWorkers
+                .outcomeOf(node, () -> CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new)))
                 .map(done -> new RunningInstances(FeedFrame.Census.sum(answers.values().stream().map(CompletableFuture::join)),
                         answers.entrySet().stream().filter(it -> it.getValue().join().builds().isEmpty())
                                 .map(it -> it.getKey().value()).toList()));

@@ -15,6 +15,7 @@ import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
+import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
@@ -39,10 +40,10 @@ public final class ClusterOperations {
                 .item(() -> voter(to, member.status()))
                 // The membership that this node knows may be outdated.
                 .onFailure(Problem.class)
-                .recoverWithUni(() -> Responses.onWorker(() -> member.confirmedStatus(timeout.leftMillis()))
+                .recoverWithUni(() -> RequestWorkers.outcomeOf(node, () -> member.confirmedStatus(timeout.leftMillis()))
                         .map(now -> voter(to, now)))
-                .chain(voter -> Responses
-                        .onWorker(() -> member.askLeader(new PeerRequest.Transfer(timeout.leftMillis(), voter))))
+                .chain(voter -> RequestWorkers
+                        .outcomeOf(node, () -> member.askLeader(new PeerRequest.Transfer(timeout.leftMillis(), voter))))
                 .map(done -> Responses.ok(Json.object().put("to", to.value()))));
     }
 
@@ -63,7 +64,7 @@ public final class ClusterOperations {
     /** Takes one of this node. */
     public Uni<ObjectNode> takeSnapshot(long timeoutMillis) {
         MemberNode member = MembershipOperations.requireMember(node);
-        return Responses.onWorker(() -> member.takeSnapshot(timeoutMillis))
+        return RequestWorkers.outcomeOf(node, () -> member.takeSnapshot(timeoutMillis))
                 .map(last -> Json.object().put("nodeId", node.status().identity().nodeId().value())
                         .put("snapshotIndex", last.index()).put("snapshotTerm", last.term()));
     }
@@ -81,8 +82,8 @@ public final class ClusterOperations {
         RequestTimeout timeout = call.timeout();
         call.throwIfInvalid();
         MemberNode member = MembershipOperations.requireMember(node);
-        return Caller.of(call).audited("raise the feature level to " + level, Responses
-                .onWorker(() -> member.askLeader(new PeerRequest.RaiseFeatureLevel(timeout.leftMillis(), level)))
+        return Caller.of(call).audited("raise the feature level to " + level, RequestWorkers
+                .outcomeOf(node, () -> member.askLeader(new PeerRequest.RaiseFeatureLevel(timeout.leftMillis(), level)))
                 .map(done -> {
                     int now = member.status().featureLevel();
                     if (now > level) {

@@ -11,7 +11,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
-import io.quarkiverse.raftconfig.rest.http.Responses;
+import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
 import io.smallrye.mutiny.Uni;
 
 /** Forwards a request to the one member that can answer it, so that clients can send it to any node. */
@@ -31,7 +31,7 @@ public final class MemberQueries {
                 || !member.status().membership().names(new NodeId(id))) {
             throw Problem.notFound("There is no member " + RequestChecks.printable(id));
         }
-        return Responses.onWorker(() -> member.askApplication(new NodeId(id), question))
+        return RequestWorkers.outcomeOf(node, () -> member.askApplication(new NodeId(id), question))
                 .map(json -> Json.readObject(json.toArray()));
     }
 }

@@ -30,6 +30,7 @@ import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
+import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.smallrye.mutiny.Uni;
 
@@ -116,7 +117,7 @@ public final class MembershipOperations {
                 new MembershipRequest(index, wanted.apply(index, now)), timeout);
         return Caller.of(call).audited(what, Uni.createFrom().deferred(() -> attempt.apply(self.status()))
                 .onFailure(MembershipOperations::mayBeOutdated)
-                .recoverWithUni(() -> Responses.onWorker(() -> self.confirmedStatus(timeout.leftMillis()))
+                .recoverWithUni(() -> RequestWorkers.outcomeOf(node, () -> self.confirmedStatus(timeout.leftMillis()))
                         .chain(attempt::apply)));
     }
 
@@ -127,8 +128,8 @@ public final class MembershipOperations {
     }
 
     private Uni<ResponseBuilder> change(MemberNode self, ApiCall call, MembershipRequest change, RequestTimeout timeout) {
-        return Responses
-                .onWorker(() -> self.askLeader(new PeerRequest.ChangeMembership(timeout.leftMillis(), change)))
+        return RequestWorkers
+                .outcomeOf(node, () -> self.askLeader(new PeerRequest.ChangeMembership(timeout.leftMillis(), change)))
                 .map(changed -> done(change, changed.membershipIndex(), self.status()))
                 .onFailure(failure -> isOfKind(RequestFailure.OUTCOME_UNKNOWN, failure))
                 .recoverWithItem(failure -> timedOut(call, change, failure, self.status()));

@@ -1,9 +1,10 @@
 package io.quarkiverse.raftconfig.rest.cluster;
 
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
@@ -33,13 +34,13 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
+import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Shows the status of a node, from what it knows itself. */
 public final class StatusReads {
@@ -52,6 +53,7 @@ public final class StatusReads {
     private final long stateBytesMax;
     private final ExtensionVersion version;
     private final DiskSpace disk;
+    private CompletableFuture<Optional<Long>> freeBytes = CompletableFuture.completedFuture(Optional.empty());
     private final ConsoleSettings settings;
 
     public StatusReads(Node node, Schema schema, OutdatedValueFinder outdatedValueFinder, LiveComponentRegistry components,
@@ -83,10 +85,19 @@ public final class StatusReads {
 
     /** Completes without {@code freeBytes} if the disk does not respond. */
     public Uni<ObjectNode> view() {
-        Uni<Optional<Long>> free = Uni.createFrom().item(() -> Optional.ofNullable(disk.freeBytes()))
-                .runSubscriptionOn(Infrastructure.getDefaultWorkerPool());
-        return free.ifNoItem().after(Duration.ofMillis(node.limits().freeSpaceMillis())).recoverWithItem(Optional.empty())
+        return RequestWorkers
+                .outcomeOf(node,
+                        () -> freeBytes().completeOnTimeout(Optional.empty(), node.limits().freeSpaceMillis(),
+                                TimeUnit.MILLISECONDS))
                 .map(bytes -> view(node.status(), node.state(), bytes.orElse(null)));
+    }
+
+    /** Requests share one measurement, so that a disk that hangs blocks only one worker. */
+    private synchronized CompletableFuture<Optional<Long>> freeBytes() {
+        if (freeBytes.isDone()) {
+            freeBytes = CompletableFuture.supplyAsync(() -> Optional.ofNullable(disk.freeBytes()), node.workers());
+        }
+        return freeBytes.copy();
     }
 
     /** Both roles have the same fields. Those that only a member knows are empty here, and {@link #fillIn} sets them. */

@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.rest.http;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
@@ -29,7 +28,13 @@ import io.vertx.ext.web.RoutingContext;
 public final class ApiCall {
     private static final Pattern LIMIT = Pattern.compile("[1-9][0-9]{0,2}|1000");
 
-    private static final String BODY_KEY = ApiCall.class.getName() + ".body";
+    /** The parameters of all routes. */
+    private static final List<String> PARAMETERS = List.of("after", "application", "approval", "at", "await", "build", "by",
+            "clusterId", "comment", "commit", "consistency", "contains", "drift", "dryRun", "errors", "failures", "format",
+            "from", "latency", "leaveOut", "limit", "logLevels", "maxRemovals", "minRevision", "mode", "prefix", "profile",
+            "refusals", "replaceProfiles", "revision", "secret", "secrets", "since", "skip", "source", "timeout", "to", "trial",
+            "unchecked", "unjudged", "unknown", "unreadable", "until", "unused");
+    private static final Pattern SEPARATOR = Pattern.compile(";(?=(" + String.join("|", PARAMETERS) + ")=)");
     /** Of a JSON body without properties. The largest is a list of members. */
     private static final int JSON_ENTRIES_MAX = 10_000;
 
@@ -38,14 +43,14 @@ public final class ApiCall {
     private final Map<String, List<String>> query;
     private final HttpHeaders headers;
     private final RoutingContext context;
-    private final byte @Nullable [] sent;
+    private volatile byte[] body;
     private final TimeLimits limits;
     private final MemoryClaim memory;
     private final RequestChecks checks = new RequestChecks();
     private final SortedSet<String> known = new TreeSet<>();
     private boolean isApplicationChecked;
 
-    /** @param sent the body that Quarkus REST has read; null if there is none, or {@code RequestBodyReader} has read it */
+    /** @param sent the body; null if there is none */
     public ApiCall(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent, TimeLimits limits,
             MemoryClaim memory) {
         this.memory = memory;
@@ -53,20 +58,17 @@ public final class ApiCall {
         this.query = parameters(context.request());
         this.headers = headers;
         this.context = context;
-        this.sent = sent;
+        this.body = sent == null ? new byte[0] : sent;
         this.limits = limits;
     }
 
-    /** Quarkus REST would also split them at semicolons, so {@code comment=a;dryRun=true} would be two parameters. */
+    /**
+     * A semicolon separates parameters only before the name of one. So {@code comment=a;b} is one comment, and
+     * {@code comment=a;dryRun=true} is a dry run, as in released versions.
+     */
     private static Map<String, List<String>> parameters(HttpServerRequest request) {
-        Map<String, List<String>> parameters = new HashMap<>();
-        request.params(true).forEach((name, value) -> parameters.computeIfAbsent(name, first -> new ArrayList<>()).add(value));
-        return parameters;
-    }
-
-    /** Passes the body of {@code request} to its operation, without the copies that Quarkus REST would make. */
-    public static void attachBody(RoutingContext request, byte[] body) {
-        request.put(BODY_KEY, body);
+        String query = SEPARATOR.matcher(Objects.requireNonNullElse(request.query(), "")).replaceAll("&");
+        return QueryStringDecoder.builder().hasPath(false).semicolonIsNormalChar(true).build(query).parameters();
     }
 
     public MemoryClaim memory() {
@@ -101,15 +103,14 @@ public final class ApiCall {
     }
 
     public byte[] body() {
-        byte[] attached = context.get(BODY_KEY);
-        return attached != null ? attached : sent != null ? sent : new byte[0];
+        return body;
     }
 
     /** As {@link #body}, for the only call of a request. Its memory is free as soon as the caller has parsed it. */
     public byte[] takeBody() {
-        byte[] body = body();
-        context.put(BODY_KEY, new byte[0]);
-        return body;
+        byte[] taken = body;
+        body = new byte[0];
+        return taken;
     }
 
     public ObjectNode json() {
@@ -137,6 +138,9 @@ public final class ApiCall {
 
     /** A parameter of the query; null if missing. */
     public @Nullable String get(String name) {
+        if (!PARAMETERS.contains(name)) {
+            throw new AssertionError("not in the list of parameters: " + name);
+        }
         List<String> values = query.get(name);
         if (known.add(name) && values != null && values.size() > 1) {
             checks.addViolation(name, "must be given once");

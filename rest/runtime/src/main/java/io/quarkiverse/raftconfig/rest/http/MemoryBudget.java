@@ -1,10 +1,11 @@
 package io.quarkiverse.raftconfig.rest.http;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
+import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.writes.client.SharedPermits;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.ext.web.RoutingContext;
 
 /**
@@ -13,16 +14,19 @@ import io.vertx.ext.web.RoutingContext;
  */
 public final class MemoryBudget {
     private static final String KEY = MemoryClaim.class.getName();
+    private static final int THREADS_OF_LOGINS = NodeThreads.WORKERS_MAX * 3 / 4;
 
     final long heapBytes;
     final SharedPermits bytes;
     /** One backup or restore at a time is admitted even if the budget is used up. */
     final Semaphore reservedRoom = new Semaphore(1);
-    /** Two are enough for a long import beside other requests. */
-    final WorkerShares workers = new WorkerShares(task -> Infrastructure.getDefaultWorkerPool().execute(task),
-            Math.max(2, Runtime.getRuntime().availableProcessors() / 2));
+    final WorkerShares workers;
 
-    public MemoryBudget(long heapBytes) {
+    /** @param workers those of the node */
+    public MemoryBudget(long heapBytes, Executor workers) {
+        // Two are enough for a long import beside other requests.
+        int threadsOfEach = Math.max(2, Math.min(Runtime.getRuntime().availableProcessors(), THREADS_OF_LOGINS) / 2);
+        this.workers = new WorkerShares(workers, threadsOfEach, THREADS_OF_LOGINS);
         this.heapBytes = heapBytes;
         this.bytes = new SharedPermits(limitBytes());
     }

@@ -3,8 +3,6 @@ package io.quarkiverse.raftconfig.rest.http;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.core.Response;
@@ -16,9 +14,6 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.writes.ResultDelivery;
-import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 
 /** Builds responses with the headers that they all have. */
 @Singleton
@@ -37,11 +32,6 @@ public final class Responses {
 
     public static ResponseBuilder ok(ObjectNode view) {
         return Response.ok(Json.bytes(view), MediaTypes.JSON);
-    }
-
-    /** The outcome of {@code stage}, on a thread that may block. */
-    public static <T> Uni<T> onWorker(Supplier<CompletionStage<T>> stage) {
-        return Uni.createFrom().completionStage(stage).plug(ResultDelivery.on(Infrastructure.getDefaultWorkerPool()));
     }
 
     /** Callers without the right must not learn anything about the cluster, so these responses lack its headers. */

@@ -77,7 +77,7 @@ public record WriteRequest(Caller caller, MemoryClaim memory, Await await, Set<W
     /** A dry run without conditions. */
     static WriteRequest rehearsal(TimeLimits limits) {
         Caller caller = new Caller("", Rights.ALL, null);
-        return new WriteRequest(caller, new MemoryBudget(Long.MAX_VALUE).newClaim(caller::account), Await.NONE,
+        return new WriteRequest(caller, new MemoryBudget(Long.MAX_VALUE, Runnable::run).newClaim(caller::account), Await.NONE,
                 Set.of(Write.Option.DRY_RUN), Map.of(), null,
                 new RequestTimeout(limits.request(), System.nanoTime()), null, WriteSchedule.NOW, null, false, null);
     }

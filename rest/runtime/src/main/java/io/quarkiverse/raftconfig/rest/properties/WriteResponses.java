@@ -47,6 +47,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.ReasonViews;
+import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
@@ -279,7 +280,7 @@ public final class WriteResponses {
         CompletionStage<FeedResponse.Awaited> followers = node.awaitOnFollowers(revision, timeout.toMillis());
         return (node instanceof MemberNode member ? withMembers(view, revision, request, timeout, member)
                 : withThisFollower(view, revision, request, timeout))
-                .flatMap(it -> Responses.onWorker(() -> followers))
+                .flatMap(it -> RequestWorkers.outcomeOf(node, () -> followers))
                 .map(it -> {
                     if (it.followers() > 0) {
                         view.putObject("followers").put("count", it.followers()).put("behind", it.behind())
@@ -294,7 +295,7 @@ public final class WriteResponses {
     /** If the members can't be asked, the response lists them as not yet done, because the write itself has succeeded. */
     private Uni<ObjectNode> withMembers(ObjectNode view, long revision, WriteRequest request, Duration timeout,
             MemberNode self) {
-        return Responses.onWorker(() -> self.awaitOnMembers(revision, timeout.toMillis()))
+        return RequestWorkers.outcomeOf(node, () -> self.awaitOnMembers(revision, timeout.toMillis()))
                 .onFailure(RequestFailedException.class).recoverWithItem(Collections::emptySortedMap)
                 .map(answers -> {
                     ArrayNode appliedOn = view.putArray("appliedOn");

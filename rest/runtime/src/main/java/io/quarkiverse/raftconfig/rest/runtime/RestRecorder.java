@@ -4,6 +4,7 @@ import java.util.Set;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
 import io.quarkiverse.raftconfig.rest.ApiResource;
 import io.quarkiverse.raftconfig.rest.ConsoleHandler;
@@ -17,7 +18,6 @@ import io.quarkus.runtime.RuntimeValue;
 import io.quarkus.runtime.annotations.Recorder;
 import io.quarkus.runtime.configuration.MemorySize;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
 
@@ -25,11 +25,11 @@ import io.vertx.ext.web.RoutingContext;
 @Recorder
 public class RestRecorder {
     /** The handler for all requests to the API. The parameters are those of {@link RequestFilter.Scope}. */
-    public Handler<RoutingContext> requestFilter(String path, boolean secured) {
+    public Handler<RoutingContext> requestFilter(String path, boolean secured, boolean hasBlockingFilters) {
         long bodyBytesMax = ConfigProvider.getConfig()
                 .getOptionalValue("quarkus.http.limits.max-body-size", MemorySize.class)
                 .map(MemorySize::asLongValue).orElse(Long.MAX_VALUE);
-        RequestFilter.Scope scope = new RequestFilter.Scope(path, secured, bodyBytesMax);
+        RequestFilter.Scope scope = new RequestFilter.Scope(path, secured, bodyBytesMax, hasBlockingFilters);
         return context -> Arc.container().instance(RequestFilter.class).get().handle(context, scope);
     }
 
@@ -84,7 +84,7 @@ public class RestRecorder {
     public void answerPeers() {
         RaftConfigHolder.ifMember(member -> member.answerPeers(question -> Uni.createFrom()
                 .deferred(() -> Arc.container().instance(ApiResource.class).get().answer(question))
-                .runSubscriptionOn(Infrastructure.getDefaultWorkerPool()).subscribeAsCompletionStage()));
+                .runSubscriptionOn(member.workers()).subscribeAsCompletionStage()));
     }
 
     /** Called if the API does not authenticate its callers: nobody could tell two people from one. */
@@ -115,7 +115,7 @@ public class RestRecorder {
     public void warmUpApi() {
         if (RaftConfigHolder.isRunning() && LaunchMode.current() == LaunchMode.NORMAL) {
             Uni.createFrom().deferred(() -> Arc.container().instance(ApiResource.class).get().rehearse())
-                    .runSubscriptionOn(Infrastructure.getDefaultWorkerPool())
+                    .runSubscriptionOn(Arc.container().instance(Node.class).get().workers())
                     .subscribe().with(response -> {
                     }, startFailed -> {
                         // If the application is already stopping, for instance because its port is in use, it logs the reason.

@@ -103,8 +103,8 @@ public class SettingsProducer {
     @Produces
     @Singleton
     @DefaultBean
-    MemoryBudget memoryBudget() {
-        return new MemoryBudget(Runtime.getRuntime().maxMemory());
+    MemoryBudget memoryBudget(Node node) {
+        return new MemoryBudget(Runtime.getRuntime().maxMemory(), node.workers());
     }
 
     /** Tests replace them with shorter ones. */

@@ -48,9 +48,9 @@ public class WebhookLifecycle {
     WebhookOperations operations(Node node, ConfigClient client) {
         return WebhookOperations.start(node, client, settings(),
                 (webhook, event, timeout) -> sender.thenCompose(it -> it.send(webhook, event, timeout)),
-                (delay, task) -> {
-                    var unused = thread.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
-                });
+                (delay, task) -> node.retrying(once -> {
+                    var unused = thread.schedule(once, delay.toMillis(), TimeUnit.MILLISECONDS);
+                }).execute(task));
     }
 
     private static WebhookSettings settings() {

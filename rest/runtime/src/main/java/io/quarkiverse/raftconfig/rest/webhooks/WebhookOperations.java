@@ -34,6 +34,7 @@ import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
+import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
@@ -103,7 +104,7 @@ public final class WebhookOperations {
         var wanted = new WebhookWriter.Wanted(HexFormat.of().toHexDigits(random.nextLong()), application,
                 Objects.requireNonNull(format), secret, caller.name(), comment);
         return caller.audited("add the webhook " + wanted.id() + " at " + secret + " for " + owner(application),
-                Responses.onWorker(() -> writer.add(wanted, timeout.left())))
+                RequestWorkers.outcomeOf(node, () -> writer.add(wanted, timeout.left())))
                 .map(added -> Responses.ok(view(added).put("state", "active").put("signingKey", secret.signingKey()))
                         .status(201));
     }
@@ -194,7 +195,8 @@ public final class WebhookOperations {
         call.throwIfInvalid();
         return find(id, isShown, timeout)
                 .flatMap(webhook -> caller.audited("remove the webhook " + id + " of " + owner(webhook.application()),
-                        Responses.onWorker(() -> writer.remove(webhook, caller.name(), timeout.left())).onItem().ifNull()
+                        RequestWorkers.outcomeOf(node, () -> writer.remove(webhook, caller.name(), timeout.left())).onItem()
+                                .ifNull()
                                 .failWith(WebhookOperations::notFound)))
                 .map(revision -> Responses.ok(Json.object().put("id", id).put("revision", revision)));
     }
@@ -205,7 +207,9 @@ public final class WebhookOperations {
         MembershipOperations.requireMember(node);
         RequestTimeout timeout = call.timeout();
         call.throwIfInvalid();
-        return caller.audited("resume the webhooks", Responses.onWorker(() -> writer.resume(caller.name(), timeout.left())))
+        return caller
+                .audited("resume the webhooks",
+                        RequestWorkers.outcomeOf(node, () -> writer.resume(caller.name(), timeout.left())))
                 .map(resumed -> {
                     ObjectNode view = Json.object();
                     resumed.stream().map(Webhook::id).forEach(view.putArray("resumed")::add);
@@ -215,7 +219,7 @@ public final class WebhookOperations {
 
     /** Answers another member. */
     public Uni<ObjectNode> results(PeerRequest.WebhookResults request) {
-        return Responses.onWorker(() -> Objects.requireNonNull(dispatcher).results(request));
+        return RequestWorkers.outcomeOf(node, () -> Objects.requireNonNull(dispatcher).results(request));
     }
 
     private Uni<ObjectNode> askLeader(PeerRequest.WebhookResults request) {

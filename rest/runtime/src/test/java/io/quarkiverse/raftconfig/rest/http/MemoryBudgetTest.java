@@ -16,7 +16,7 @@ import io.smallrye.mutiny.Uni;
 class MemoryBudgetTest {
     private static final long MIB = 1 << 20;
 
-    private final MemoryBudget budget = new MemoryBudget(400 * MIB);
+    private final MemoryBudget budget = new MemoryBudget(400 * MIB, Runnable::run);
 
     @Test
     void aTeamThatHasUsedUpTheBudgetLeavesAReserveForOthers() {

@@ -169,9 +169,9 @@ public final class RetryingNodeClient {
     }
 
     /** Completes when it is worth trying again. */
-    public static CompletableFuture<Void> afterPause() {
+    public CompletableFuture<Void> afterPause() {
         return CompletableFuture.runAsync(() -> {
-        }, CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS));
+        }, CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, node.workers()));
     }
 
     /** The same result; a failure becomes an exception of the API. */

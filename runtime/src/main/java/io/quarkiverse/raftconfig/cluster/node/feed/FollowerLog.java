@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
 import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
 
 /**
  * Logs one line when a running follower loses the store, is rejected, gets it back, or moves to another one. Lives on the loop.
@@ -62,12 +63,23 @@ final class FollowerLog {
     }
 
     private void logMove(@Nullable FeedStatus before, FeedStatus after) {
-        if (before == null || before.cluster().equals(after.cluster())) {
+        if (before == null) {
+            return;
+        } else if (before.cluster().equals(after.cluster())) {
+            if (hasGoneBack(before.state(), after.state())) {
+                RaftConfigLog.LOG.storeWentBack(nodeId, before.state().revision(), after.state().revision());
+            }
             return;
         }
         Set<String> had = before.state().visible().table().properties().keySet();
         Set<String> has = after.state().visible().table().properties().keySet();
         RaftConfigLog.LOG.followsOtherCluster(nodeId, after.cluster().toString(), before.cluster().toString(),
                 had.stream().filter(name -> !has.contains(name)).count(), had.size());
+    }
+
+    /** A whole state also replaces one that is merely too old for the history. */
+    private static boolean hasGoneBack(PublishedState before, PublishedState after) {
+        return before.repairs() != after.repairs() && (after.revision() < before.revision()
+                || (after.history().reaches(before.revision()) && !after.had(before.revision(), before.propertiesHash())));
     }
 }

@@ -3,6 +3,8 @@ package io.quarkiverse.raftconfig.cluster.node.feed;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -204,6 +206,7 @@ public final class FollowerNode implements Node {
         if (now != null) {
             show(now);
         }
+        awaiter.checkConditions();
         log.update(loop.nowMillis(), now, current.hasSource());
         if (sources.isWithdrawn()) {
             firstState.completeExceptionally(new IllegalStateException(SourceConnections.WITHDRAWN));
@@ -254,7 +257,11 @@ public final class FollowerNode implements Node {
     /** Completes when the application on this node uses {@code revision} or has failed to, or at the timeout. */
     private CompletionStage<FeedResponse.Awaited> awaitHere(long revision, long timeoutMillis) {
         QueryableApplication here = application;
-        CompletableFuture<FeedResponse.Awaited> result = untilRevision(revision, timeoutMillis)
+        long deadlineMillis = loop.nowMillis() + timeoutMillis;
+        CompletableFuture<FeedResponse.Awaited> result = awaiter
+                .until(() -> followerProtocol != null && followerProtocol.isRevisionTrusted(), deadlineMillis)
+                .thenCompose(reason -> reason != null ? CompletableFuture.failedFuture(new TimeoutException(reason))
+                        : untilRevision(revision, deadlineMillis - loop.nowMillis()))
                 .thenCompose(state -> here == null ? CompletableFuture.completedFuture(List.<StaleReader> of())
                         : staleReaders(here, revision))
                 .handle((stale, failure) -> failure != null ? BEHIND
@@ -505,6 +512,16 @@ public final class FollowerNode implements Node {
     @Override
     public long nowMillis() {
         return loop.nowMillis();
+    }
+
+    @Override
+    public Executor workers() {
+        return loop.retrying(ports.executors().workers());
+    }
+
+    @Override
+    public Executor retrying(Executor threads) {
+        return loop.retrying(threads);
     }
 
     @Override

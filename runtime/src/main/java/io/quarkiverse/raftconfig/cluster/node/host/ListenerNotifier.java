@@ -80,6 +80,9 @@ public final class ListenerNotifier {
         for (NodeListener listener : listeners) {
             try {
                 change.accept(listener);
+            } catch (OutOfMemoryError e) {
+                // The listener has missed a change, so the liveness check must learn of it.
+                throw e;
             } catch (Throwable e) {
                 // The other listeners are still notified.
                 RaftConfigLog.LOG.listenerFailed(self.value(), listener.getClass().getName(), e.getClass().getName());

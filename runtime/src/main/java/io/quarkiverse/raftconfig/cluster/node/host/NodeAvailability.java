@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.node.host;
 
+import java.nio.file.NoSuchFileException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -111,15 +112,19 @@ public final class NodeAvailability {
     }
 
     /**
-     * As {@link #degrade}, but with the right reason if the memory is exhausted: then an operator should not look at the disk,
-     * or for a bug.
+     * As {@link #degrade}, but with the right reason if the memory is exhausted or the data was deleted. Then an operator
+     * should not look for a bad disk, or for a bug.
      */
     public void broken(String otherwise, Throwable cause) {
-        String reason = otherwise;
-        if (cause instanceof OutOfMemoryError) {
-            reason = "the process has run out of memory";
+        DegradedStatus why = new DegradedStatus(DegradedStatus.Cause.FAILURE, otherwise);
+        for (Throwable it = cause; it != null; it = it.getCause()) {
+            if (it instanceof OutOfMemoryError) {
+                why = DegradedStatus.OUT_OF_MEMORY;
+            } else if (it instanceof NoSuchFileException) {
+                why = DegradedStatus.DATA_DELETED;
+            }
         }
-        degrade(new DegradedStatus(DegradedStatus.Cause.FAILURE, reason), cause);
+        degrade(why, cause);
     }
 
     /** The disk refuses to read or write. */

@@ -1,0 +1,33 @@
+package io.quarkiverse.raftconfig.runtime;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+
+import io.quarkiverse.raftconfig.cluster.node.RaftNode;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
+import io.quarkiverse.raftconfig.log.RaftConfigLog;
+
+/** Degrades a member whose data directory was deleted. A write would notice that too, but an idle member must report it. */
+record DataDirectoryWatch(EmbeddedNode embedded, RaftNode member, RaftStore store) {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    /** Checks until the node stops, or is degraded. */
+    void start() {
+        NodeEventLoop.unlessStopped(() -> embedded.later(INTERVAL, () -> embedded.onFileThread(this::check)));
+    }
+
+    private void check() {
+        try {
+            store.requirePresent();
+        } catch (NoSuchFileException e) {
+            member.storeFailed(e);
+            return;
+        } catch (IOException e) {
+            RaftConfigLog.LOG.debugf(e, "The data directory of node %s could not be checked", embedded.id());
+        }
+        start();
+    }
+}
