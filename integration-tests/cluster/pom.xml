@@ -27,7 +27,6 @@
         <cluster.webhook-kills>1</cluster.webhook-kills>
         <soak.minutes>10</soak.minutes>
         <!-- A build of a released commit never changes, so all clones share it. -->
-        <released.directory>${user.home}/.cache/quarkus-raft-config/released</released.directory>
         <!-- Quarkus' own is not on the class path of these tests. -->
         <test.log-manager>java.util.logging.LogManager</test.log-manager>
         <!-- The application comes from its own module's target directory, so that nothing needs to be installed. -->
@@ -121,7 +120,6 @@
                         <cluster.secured>${project.basedir}/../secured/target/quarkus-app/quarkus-run.jar</cluster.secured>
                         <cluster.plain-quarkus>${project.basedir}/../plain-quarkus/target/quarkus-app/quarkus-run.jar</cluster.plain-quarkus>
                         <cluster.ledger>${project.basedir}/../ledger/target</cluster.ledger>
-                        <released.directory>${released.directory}</released.directory>
                         <soak.minutes>${soak.minutes}</soak.minutes>
                         <!-- These are empty unless a part or a profile sets them. -->
                         <released.commit>${released.commit}</released.commit>

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.cluster.updates;
 
+import java.util.Objects;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -12,15 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import io.quarkiverse.raftconfig.it.cluster.Cluster;
-import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
- * The application as the released version builds it, from this repository's history. It is built once, and kept in
- * {@code released.directory}.
+ * The application as the released version builds it, from this repository's history. It is built once, and kept in the user's
+ * cache. {@code .ci/part} runs this file alone, so it uses only the JDK.
  */
 final class ReleasedApp {
-    private static final Path REPOSITORY = Path.of("..", "..").toAbsolutePath().normalize();
+    private static final Path CACHE = Path.of(System.getProperty("user.home"), ".cache", "quarkus-raft-config", "released");
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
     /** {@code package} installs nothing: the modules of the released version find each other in the reactor. */
     private static final List<String> BUILD = List.of("./mvnw", "-B", "package", "-pl", "integration-tests/app", "-am",
@@ -36,16 +35,24 @@ final class ReleasedApp {
         this.log = directory.resolve("build.log");
     }
 
+    /** Builds a commit before the tests need it. Run it in the root of the repository. */
+    public static void main(String[] commit) {
+        jar(Path.of("."), commit[0]);
+    }
+
     /** The packaged application. Fails the test, with the reason, if it can't be built. */
     static Path jar() {
-        String commit = ThreeReplicas.required("released.commit");
-        Path directory = Path.of(ThreeReplicas.required("released.directory"), commit).toAbsolutePath();
+        return jar(Path.of("..", ".."), Objects.requireNonNull(System.getProperty("released.commit"), "released.commit"));
+    }
+
+    private static Path jar(Path repository, String commit) {
+        Path directory = CACHE.resolve(commit).toAbsolutePath();
         Path app = directory.resolve("quarkus-app");
         try (FileChannel lock = FileChannel.open(Files.createDirectories(directory).resolve("lock"), CREATE, WRITE)) {
             // Another JVM of the tests may be building it.
             var unused = lock.lock();
             if (!Files.exists(app)) {
-                new ReleasedApp(commit, directory).build(app);
+                new ReleasedApp(commit, directory).build(repository, app);
             }
         } catch (IOException e) {
             throw new UncheckedIOException("could not build the released version in " + directory, e);
@@ -53,13 +60,13 @@ final class ReleasedApp {
         return app.resolve("quarkus-run.jar");
     }
 
-    private void build(Path app) throws IOException {
+    private void build(Path repository, Path app) throws IOException {
         Path source = directory.resolve("source");
         Path archive = source.resolve("source.tar");
-        Cluster.delete(source);
+        run(directory, List.of("rm", "-rf", "source"));
         Files.createDirectories(source);
         Files.deleteIfExists(log);
-        if (!run(REPOSITORY, List.of("git", "archive", "--output=" + archive, commit))) {
+        if (!run(repository, List.of("git", "archive", "--output=" + archive, commit))) {
             throw new IOException(
                     "commit " + commit + " is not in the git history. In a shallow clone, run: git fetch --unshallow");
         }
@@ -70,7 +77,7 @@ final class ReleasedApp {
         }
         // Only a complete build gets the name under which the next run looks for it.
         Files.move(source.resolve("integration-tests/app/target/quarkus-app"), app);
-        Cluster.delete(source);
+        run(directory, List.of("rm", "-rf", "source"));
     }
 
     /** @return whether it succeeded */
