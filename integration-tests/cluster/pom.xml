@@ -26,7 +26,6 @@
         <!-- How many leaders WebhooksIT kills. -->
         <cluster.webhook-kills>1</cluster.webhook-kills>
         <soak.minutes>10</soak.minutes>
-        <!-- A build of a released commit never changes, so all clones share it. -->
         <!-- Quarkus' own is not on the class path of these tests. -->
         <test.log-manager>java.util.logging.LogManager</test.log-manager>
         <!-- The application comes from its own module's target directory, so that nothing needs to be installed. -->

@@ -3,6 +3,8 @@ package io.quarkiverse.raftconfig.cli;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.cli.client.Body;
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
@@ -58,16 +60,20 @@ final class ApplyCommand implements Callable<Integer> {
         }
         Body content = file.content(context);
         GitFile origin = file.origin(guards.source != null);
+        String exportedAt = ExportNote.revisionOf(content, context, guards.prefix);
         Json response = new ConfirmedWrite(context, context.store(), guards.prefix,
-                asDryRun -> request(content, origin, asDryRun), UnaryOperator.identity())
+                asDryRun -> request(content, origin, exportedAt, asDryRun), UnaryOperator.identity())
                 .run(change.write.isDryRun, isConfirmed);
         boolean differs = !response.list("changes").isEmpty() || response.has("missingSecrets");
         return (reportsDifferences && differs ? ExitCode.DIFFERENT : ExitCode.DONE).number();
     }
 
-    private Request request(Body content, GitFile origin, boolean asDryRun) {
+    private Request request(Body content, GitFile origin, @Nullable String exportedAt, boolean asDryRun) {
         boolean acceptsUnused = change.write.accepts(Objection.UNUSED) || unused.equals("accept");
         Request request = file.request(context, content, origin).with("unused", acceptsUnused ? null : "reject");
+        if (exportedAt != null) {
+            request.prefer("exported=" + exportedAt);
+        }
         return change.addTo(guards.addTo(request, origin.path()), asDryRun, context.terminal());
     }
 }

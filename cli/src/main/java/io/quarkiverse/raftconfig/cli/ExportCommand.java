@@ -65,8 +65,10 @@ final class ExportCommand implements Runnable {
             context.requirePrinted();
             return;
         }
+        // JSON has no comments.
+        String note = export.json().isMissing() ? ExportNote.line(context, export.revision(), prefix) : "";
         try {
-            Files.write(target.path(), export.body());
+            Files.writeString(target.path(), note.isEmpty() ? text : note + "\n" + text);
         } catch (IOException e) {
             throw CommandFailure.ofFile("write", target.path(), e);
         }

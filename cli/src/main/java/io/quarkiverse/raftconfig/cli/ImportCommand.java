@@ -71,7 +71,7 @@ final class ImportCommand implements Runnable {
 
     private Request request(Body content, GitFile origin, String sourceName, boolean asDryRun) {
         Request request = file.request(context, content, origin).with("mode", "merge").with("source", sourceName)
-                .with("drift", "keep").with("skip", "refused").with("secrets", "missing");
+                .with("drift", "keep").with("skip", "refused").with("secrets", "missing").prefer("intent=add");
         return change.addTo(request, asDryRun, context.terminal());
     }
 }

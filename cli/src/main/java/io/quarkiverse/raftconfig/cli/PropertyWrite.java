@@ -43,7 +43,7 @@ final class PropertyWrite {
     }
 
     static void send(CommandContext context, List<String> names, Request request) {
-        Json response = context.store().send(request).json();
+        Json response = context.store().send(request.prefer("intent=change")).json();
         context.show(response, () -> context.writeReport(context.store()).of(
                 names.size() == 1 ? withOldValue(context, names.get(0), response, response)
                         : withOldValues(context, names, response)));
@@ -68,6 +68,6 @@ final class PropertyWrite {
             return change;
         }
         return change.with("type", removes ? "REMOVE" : "UPDATE").with("old", old.at("value")).with("oldMasked",
-                old.at("masked"));
+                old.at("masked")).with("oldStaysReadable", change.has("masked") && !old.has("masked") ? true : null);
     }
 }

@@ -76,6 +76,6 @@ final class WriteOptions {
         if (asDryRun) {
             return request;
         }
-        return (awaits || awaitsAll ? request.with("await", "applied") : request.header("Prefer", "await-beans")).idempotent();
+        return (awaits || awaitsAll ? request.with("await", "applied") : request.prefer("await-beans")).idempotent();
     }
 }

@@ -3,9 +3,14 @@ package io.quarkiverse.raftconfig.cli;
 import static io.quarkiverse.raftconfig.cli.FakeStore.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code import} only adds, and ends with all that must stay in the file. */
 class ImportTest {
@@ -42,6 +47,42 @@ class ImportTest {
                 ! b
                 ! c
                 """);
+    }
+
+    @Test
+    void listsASkippedSecretOnceAndSaysHowToOverwriteDrift() {
+        String response = """
+                {'revision':6,'changes':[],'skipped':[{'name':'%orders.key','reason':'is an expression'}],
+                'missingSecrets':['%orders.key'],'drift':[{'name':'%orders.a','kind':'REMOVED','revision':5}]}""";
+        store.at("/import", json(response));
+
+        assertThat(user.run("import", "-", "--app", "orders", "--yes").success()).containsOnlyOnce("key")
+                .contains("raft-config apply FILE --mode merge --skip refused --drift overwrite --app orders");
+        assertThat(store.writes()).allSatisfy(it -> assertThat(it.headers().getFirst("Prefer")).contains("intent=add"));
+    }
+
+    @Test
+    void applySendsTheRevisionOfAnExportOfTheSameNamesFromTheSameStore(@TempDir Path directory) throws IOException {
+        // given
+        Path file = directory.resolve("orders.properties");
+        store.at("/status", json("{'clusterId':'c1'}"));
+        store.at("/export", exchange -> {
+            exchange.getResponseHeaders().add("ETag", "\"5\"");
+            FakeStore.of(200, "text/plain", "a=1\n").send(exchange);
+        });
+        store.at("/import", json("{'revision':6,'changes':[]}"));
+        user.run("export", file.toString(), "--app", "orders").success();
+        assertThat(Files.readString(file)).isEqualTo("# Exported at revision 5 of cluster c1, %orders.*\na=1\n");
+
+        // when
+        user.run("apply", file.toString(), "--app", "orders", "--yes").success();
+        user.run("apply", file.toString(), "--app", "billing", "--yes").success();
+        store.at("/status", json("{'clusterId':'c2'}"));
+        user.run("apply", file.toString(), "--app", "orders", "--yes").success();
+
+        // then
+        assertThat(store.writes()).extracting(it -> it.headers().getFirst("Prefer").contains("exported=5"))
+                .containsExactly(true, false, false);
     }
 
     @Test

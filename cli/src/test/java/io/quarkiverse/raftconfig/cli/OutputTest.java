@@ -172,4 +172,15 @@ class OutputTest {
         assertThat(user.run("rollback", "1", "--dry-run").success())
                 .contains("~ x: " + shown + "😁\" -> " + shown + "😂\" (");
     }
+
+    @Test
+    void aValueThatBecomesASecretStaysReadableInTheHistory() {
+        store.at("/properties/pin", exchange -> json(exchange.getRequestMethod().equals("GET")
+                ? "{'name':'pin','value':'1234','revision':6,'version':1}"
+                : "{'name':'pin','value':null,'masked':true,'revision':7,'version':2}").send(exchange));
+        user.input = "4711";
+
+        assertThat(user.run("set", "pin", "--secret").success()).contains("the old value stays readable in the history")
+                .doesNotContain("1234");
+    }
 }

@@ -197,6 +197,7 @@ public enum ReasonCode {
             + "another element. Add its value to the file, or write single properties"),
     LIST_NOT_IMPORTABLE("belongs to a list with other properties that can't be imported, so the whole list is kept as it "
             + "is"),
+    SHARED_VALUE_KEPT("has a stored value for all applications, which the application keeps"),
     LIST_DRIFTED("belongs to a list that somebody else has changed, so the whole list is kept"),
     BELONGS_TO_SKIPPED("belongs together with {name}, which {text}"),
     REPLACES_SKIPPED("would take the place of {name}, which is for an active profile and can't be imported"),

@@ -16,18 +16,27 @@ record DataDirectoryWatch(EmbeddedNode embedded, RaftNode member, RaftStore stor
 
     /** Checks until the node stops, or is degraded. */
     void start() {
-        NodeEventLoop.unlessStopped(() -> embedded.later(INTERVAL, () -> embedded.onFileThread(this::check)));
+        checkLater(false);
     }
 
-    private void check() {
+    private void checkLater(boolean hasMissedFile) {
+        NodeEventLoop.unlessStopped(() -> embedded.later(INTERVAL, () -> embedded.onFileThread(() -> check(hasMissedFile))));
+    }
+
+    /** A file must be missing twice, because the store may just have replaced its snapshot. */
+    private void check(boolean hasMissedFile) {
+        boolean missesFile = false;
         try {
             store.requirePresent();
         } catch (NoSuchFileException e) {
-            member.storeFailed(e);
-            return;
+            if (hasMissedFile) {
+                member.storeFailed(e);
+                return;
+            }
+            missesFile = true;
         } catch (IOException e) {
             RaftConfigLog.LOG.debugf(e, "The data directory of node %s could not be checked", embedded.id());
         }
-        start();
+        checkLater(missesFile);
     }
 }

@@ -260,7 +260,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
         if (node.status() instanceof MemberStatus member && DegradedStatus.OUT_OF_MEMORY.reason().equals(member.degraded())) {
             return member.degraded();
         } else if (resources.isBroken() || (port != null && !stopping && port.loop().isBroken())) {
-            return "a thread of the node has failed (see the log)";
+            return "a thread of the node has failed, probably because the heap was full";
         }
         return monitor.isResponding() ? null : "the node's event loop is blocked";
     }

@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Makes the changes of a proposal, and removes it. */
-public final class ApprovalWrite extends WriteKind {
+public final class ApprovalWrite extends TransactionWrite {
     private final long proposalRevision;
 
     /** @param proposalRevision at which the proposal was made */
@@ -34,12 +34,6 @@ public final class ApprovalWrite extends WriteKind {
     @Override
     long approvedProposal() {
         return proposalRevision;
-    }
-
-    /** The proposal may be that of a rollback. */
-    @Override
-    boolean mayBeRollback() {
-        return true;
     }
 
     /** The proposal may be that of an import. */
@@ -55,9 +49,10 @@ public final class ApprovalWrite extends WriteKind {
         if (proposal == null || !state.holds(proposal)) {
             throw new RevisionMismatch(proposal == null ? Outcome.WHOLE_STATE : proposal.names().get(0), state.revision());
         }
+        Cause intent = state.operationOf(proposal).approved(proposal.by());
         String retired = proposal.retires();
         if (retired != null) {
-            return new RetirementWrite(retired).withChanges(write, context);
+            return new RetirementWrite(retired).withChanges(write, context).intending(intent);
         }
         ValueDecrypter values = new ValueDecrypter(context.encryption());
         List<Change> changes = new ArrayList<>();
@@ -68,7 +63,7 @@ public final class ApprovalWrite extends WriteKind {
         }
         values.throwIfUnreadable();
         changes.addAll(proposal.removal());
-        return write.changing(changes);
+        return write.changing(changes).intending(intent);
     }
 
     /** An approved retirement also removes tokens and webhooks, which need no check. */
@@ -83,14 +78,8 @@ public final class ApprovalWrite extends WriteKind {
     }
 
     @Override
-    StampedCommand encode(Write write, WriteContext context, CommandEncoder encoder) {
-        return encoder.transactionIfUnchanged(write, context);
-    }
-
-    @Override
-    Cause cause(Write write, WriteContext context) {
-        Proposal proposal = Objects.requireNonNull(context.visible().proposal(proposalRevision));
-        return context.visible().operationOf(proposal).approved(proposal.by());
+    StampedCommand encode(Write write, WriteContext context) {
+        return CommandEncoder.transactionIfUnchanged(write, context);
     }
 
     @Override

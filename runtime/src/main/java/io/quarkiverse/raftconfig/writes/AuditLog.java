@@ -2,22 +2,6 @@ package io.quarkiverse.raftconfig.writes;
 
 import static io.quarkiverse.raftconfig.log.RaftConfigLog.AUDIT;
 
-import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
-
-import io.quarkiverse.raftconfig.LimitExceeded;
-import io.quarkiverse.raftconfig.NoLeader;
-import io.quarkiverse.raftconfig.OutcomeUnknown;
-import io.quarkiverse.raftconfig.RaftConfigException;
-import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.RecordKind;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
-import io.smallrye.mutiny.Uni;
-
 /**
  * Logs who changed what, and whose requests were rejected, in the category {@code io.quarkiverse.raftconfig.audit}. A line
  * contains property names, never values or comments.
@@ -26,103 +10,8 @@ public final class AuditLog {
     private AuditLog() {
     }
 
-    /** The same call, which also logs its result. It logs on the thread of the subscriber, never on the loop of the node. */
-    static Uni<CompletedWrite> of(PendingWrite pending, Uni<CompletedWrite> call) {
-        return pending.asked.is(Write.Option.DRY_RUN) || !pending.asked.kind().isAudited() ? call
-                : call.onItemOrFailure().invoke((completed, failure) -> ended(pending, failure))
-                        // A write continues if its caller cancels, so the cancellation must not reach the audit above.
-                        .memoize().indefinitely();
-    }
-
-    private static void ended(PendingWrite pending, @Nullable Throwable failure) {
-        if (failure == null) {
-            made(pending.write, pending.outcome);
-        } else {
-            failed(pending, failure);
-        }
-    }
-
-    private static void made(Write write, @Nullable Outcome outcome) {
-        if (!AUDIT.isInfoEnabled()) {
-            return;
-        } else if (outcome instanceof Outcome.RolledBack done && !done.repeated() && done.changed()) {
-            AUDIT.wrote(who(write.transaction().by()), what(write), done.revision());
-        } else if (outcome instanceof Outcome.Applied applied && !applied.repeated()) {
-            String what = write.kind().describe(write, applied);
-            if (!what.isEmpty()) {
-                AUDIT.wrote(who(write.transaction().by()), what, applied.revision());
-            }
-        }
-    }
-
-    /** @param names that are no longer secret, if the write has stored their values */
-    static void revealed(Write write, Outcome outcome, Set<String> names) {
-        if (!names.isEmpty() && outcome instanceof Outcome.Applied applied && !applied.repeated()) {
-            applied.results().stream().map(Outcome.Result::name).filter(names::contains)
-                    .forEach(name -> done(write.transaction().by(), "make the secret " + name + " readable"));
-        }
-    }
-
-    private static void failed(PendingWrite pending, Throwable failure) {
-        Write write = pending.write;
-        String by = write.transaction().by();
-        TrialBeforeWrite trial = write.trial();
-        if (trial != null && trial.hasFailed()) {
-            // The log of this node has the reason.
-            refused(by, what(write), "its trial has failed");
-        } else if (failure instanceof OutcomeUnknown) {
-            done(by, what(write) + ", outcome unknown");
-        } else if (RejectedWrite.is(failure, RejectedWrite.Reason.REFUSED) && pending.rule == WriteRule.REQUIRED_TRIAL) {
-            refused(by, what(write), "not tried first");
-        } else if (RejectedWrite.is(failure, RejectedWrite.Reason.NO_CONDITION)) {
-            refused(by, what(write), "precondition-required");
-        } else if (RejectedWrite.is(failure, RejectedWrite.Reason.REFUSED)) {
-            refused(by, what(write), "not allowed");
-        } else if (RejectedWrite.is(failure, RejectedWrite.Reason.TOO_LARGE)) {
-            refused(by, what(write), "too large");
-        } else if (isRejection(failure)) {
-            refused(by, what(write), reason(failure));
-        }
-    }
-
-    /**
-     * Without a leader, a write is neither made nor rejected, and an overloaded cluster should not log each attempt. A missing
-     * right is logged where it is checked.
-     */
-    private static boolean isRejection(Throwable failure) {
-        return failure instanceof ChangedByOthers
-                || (failure instanceof RaftConfigException && !(failure instanceof NoLeader) && !isTooMuchAtOnce(failure));
-    }
-
-    private static boolean isTooMuchAtOnce(Throwable failure) {
-        return failure instanceof LimitExceeded limit && limit.kind() == LimitExceeded.Kind.TOO_MANY_REQUESTS;
-    }
-
-    /** Not the message of the exception: it may contain a value. */
-    private static String reason(Throwable failure) {
-        if (failure instanceof LimitExceeded limit) {
-            return limit.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        }
-        return failure.getClass().getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
-    }
-
-    private static String what(Write write) {
-        return write.kind().describe(write);
-    }
-
-    /** Leaves out the removals of absent properties. */
-    static String describeResults(Outcome.Applied outcome) {
-        return PropertyName.shortened(outcome.results().stream().filter(it -> it.property() != null || it.existed()).toList(),
-                it -> what(it.name(), it.property() == null));
-    }
-
-    static String describeChanges(Write write) {
-        return PropertyName.shortened(Stream.concat(write.changes().stream(), write.internal().stream())
-                .map(it -> what(it.name(), it.value() == null)).distinct().toList(), text -> text);
-    }
-
-    private static String what(String name, boolean isRemoved) {
-        return RecordKind.of(name).describeChange(name, isRemoved);
+    static void wrote(String by, String what, long revision) {
+        AUDIT.wrote(who(by), what, revision);
     }
 
     /** @param what a change other than a write of properties, such as a change of the members */

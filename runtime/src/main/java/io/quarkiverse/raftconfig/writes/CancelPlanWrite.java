@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** Cancels what is planned for one property. */
-public final class CancelPlanWrite extends WriteKind {
+public final class CancelPlanWrite extends TransactionWrite {
     private final String name;
 
     /** @param name of the property */

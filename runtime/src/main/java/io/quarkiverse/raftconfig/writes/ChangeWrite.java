@@ -1,8 +1,6 @@
 package io.quarkiverse.raftconfig.writes;
 
-import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /** Puts or removes properties, now or later. */
 public final class ChangeWrite extends ListedChangesWrite {
@@ -16,26 +14,6 @@ public final class ChangeWrite extends ListedChangesWrite {
     @Override
     boolean isOutdated(Write write, Outcome outcome) {
         return !write.schedule().isNow() && outcome instanceof Outcome.Applied applied && !applied.succeeded();
-    }
-
-    /** An undo that is tried or proposed can't have compares, so it expects a revision instead. */
-    @Override
-    Cause cause(Write write, WriteContext context) {
-        long expected = write.transaction().expectedRevision();
-        boolean expectsKnownRevision = expected != Transaction.ANY_REVISION && expected <= context.whole().revision();
-        return expectsKnownRevision && write.schedule().isNow() && write.transaction().compares().isEmpty()
-                ? RecognizedUndoWrite.causeOf(write, context)
-                : Cause.CHANGE;
-    }
-
-    @Override
-    void checkSizes(Write write, WriteValidator validator) {
-        validator.checkSizesOfTransaction(write);
-    }
-
-    @Override
-    boolean mayBeUndo() {
-        return true;
     }
 
     @Override

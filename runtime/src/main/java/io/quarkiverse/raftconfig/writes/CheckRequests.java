@@ -42,7 +42,7 @@ final class CheckRequests {
 
     /** @param isSecret true for the names whose values an application gets only if it may read them as secrets */
     static CheckRequest of(Write write, WriteContext context, Predicate<String> isSecret) {
-        return of(topic(write, context), write.kind().approvedProposal(), write, context, isSecret);
+        return of(topic(write, context), write.proposalWithoutCause(context), write, context, isSecret);
     }
 
     /** Asks only how they use the names, so that none rejects a value. */
@@ -127,16 +127,10 @@ final class CheckRequests {
                 && !outcome.succeeded();
     }
 
-    /**
-     * What the applications are asked. An undo that restores a whole earlier state may prevent a start, so only its types are
-     * checked. The undo of a follower arrives as a change, and gets the topic of an undo here.
-     */
+    /** A return to an earlier state may prevent a start, so only its types are checked. */
     private static CheckRequest.Topic topic(Write write, WriteContext context) {
-        if (write.kind().restoresState(write, context)) {
-            return CheckRequest.Topic.TYPES;
-        }
-        boolean isUndoOfFollower = write.origin() == Write.Origin.FOLLOWER && RecognizedUndoWrite.isUndo(write, context);
-        return Objects.requireNonNull((isUndoOfFollower ? WritePolicy.UNDO : write.kind().policy()).topic());
+        return write.returnsToEarlierState(context) ? CheckRequest.Topic.TYPES
+                : Objects.requireNonNull(write.kind().policy().topic());
     }
 
     /** Whether this secret is a URL that the application gets without its passwords, so that it can check the rest. */

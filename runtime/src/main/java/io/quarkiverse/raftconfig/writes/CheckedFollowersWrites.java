@@ -95,7 +95,7 @@ public record CheckedFollowersWrites(List<String> prefixes, Supplier<Writer> wri
             List<Change> meant = transaction.changes().stream()
                     .map(it -> now.contains(Plans.nameOf(it.name())) ? it : Plans.beginningNow(it)).toList();
             Write write = Write.decoded(Write.Origin.FOLLOWER, ChangeWrite.KIND,
-                    transaction.with(meant, transaction.otherwise()), timeout);
+                    transaction.with(meant, transaction.otherwise()), timeout).with(Write.Option.UNSTATED_INTENT);
             SecretClassifier secrets = writer.get().localContext().classifier();
             Stream.concat(transaction.changes().stream(), transaction.otherwise().stream())
                     .forEach(it -> requireNoSecret(RecordKind.meant(it), secrets));

@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.writes;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.cluster.node.Node;
@@ -11,17 +10,19 @@ import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Makes the command of a write that has passed its rules: with the internal names of plans and proposals, in clear text. */
-record CommandEncoder(Node node, SecretEncryption encryption) {
+final class CommandEncoder {
+    private CommandEncoder() {
+    }
+
     /**
      * Drops the prefix from the condition if there is no expected revision, if the cluster is below
      * {@link Features#SHARES}, or if the write changes a name outside of the prefix.
      */
-    Write withSupportedCondition(Write write) {
+    static Write withSupportedCondition(Write write, Node node) {
         Transaction asked = write.transaction();
         String prefix = asked.expectedPrefix();
         if (prefix.isEmpty()) {
@@ -32,18 +33,13 @@ record CommandEncoder(Node node, SecretEncryption encryption) {
         return keepsPrefix ? write : write.with(asked.withExpectedPrefix(""));
     }
 
-    /** The command that makes the changes of {@code write}, or plans them. */
-    StampedCommand encode(Write write, WriteContext context) {
-        return write.kind().encode(write, context, this);
-    }
-
     /** After a trial, the properties must still be as they were when it began. */
-    Transaction transaction(Write write, WriteContext context) {
+    static Transaction transaction(Write write, WriteContext context) {
         return isTried(write) ? transactionIfUnchanged(write, context) : withInternal(planned(write, context), write);
     }
 
     /** A transaction that fails if one of its properties has changed since {@code context}. */
-    Transaction transactionIfUnchanged(Write write, WriteContext context) {
+    static Transaction transactionIfUnchanged(Write write, WriteContext context) {
         Transaction planned = planned(write, context);
         // A change that begins later writes only its plan, so its property needs the compare.
         return ifUnchanged(withInternal(planned, write), context)
@@ -71,7 +67,8 @@ record CommandEncoder(Node node, SecretEncryption encryption) {
     }
 
     /** Below {@link Features#PLANS_OF_STATE}, a duration becomes a time by the clock of this node. */
-    private Transaction planned(Write write, WriteContext context) {
+    private static Transaction planned(Write write, WriteContext context) {
+        Node node = context.node();
         WriteSchedule schedule = write.schedule();
         if (schedule.isNow()) {
             return write.transaction();
@@ -87,9 +84,10 @@ record CommandEncoder(Node node, SecretEncryption encryption) {
      * The same, but its durations begin now if it has secrets to encrypt. The state would rename their plans, and members of
      * earlier versions could not decrypt them then (ADR 0094).
      */
-    Transaction withBegunDurations(Transaction command, Predicate<String> isSecret) {
-        if (!encryption.isOn() || !Plans.areMadeBy(command) || !SecretEncryption.hasSecret(command, isSecret)
-                || !node.knowsLogTime()) {
+    static Transaction withBegunDurations(Transaction command, Write write, WriteContext context) {
+        Node node = context.node();
+        if (!context.encryption().isOn() || !Plans.areMadeBy(command)
+                || !SecretEncryption.hasSecret(command, context.secrets(write)::isSecret) || !node.knowsLogTime()) {
             return command;
         }
         return Plans.begun(command, node.clocks());

@@ -19,22 +19,21 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
  *
  * @param restart takes a write through all steps again
  */
-record CommandSender(RetryingNodeClient nodeClient, CommandEncoder encoder, SecretWrites secrets, WriteContextReader reader,
-        RetryDetector retries,
-        Function<PendingWrite, CompletableFuture<CompletedWrite>> restart) {
+record CommandSender(RetryingNodeClient nodeClient, SecretWrites secrets, WriteContextReader reader,
+        RetryDetector retries, Function<PendingWrite, CompletableFuture<CompletedWrite>> restart) {
 
     CompletableFuture<CompletedWrite> encodeAndSend(PendingWrite pending, WriteContext context) {
-        return send(pending, encoder.encode(pending.write, context), context);
+        return send(pending, pending.write.kind().encode(pending.write, context), context);
     }
 
     /** @param command with secrets in clear text */
     CompletableFuture<CompletedWrite> send(PendingWrite pending, StampedCommand command, WriteContext context) {
         Write write = pending.write;
         CompletableFuture<? extends StampedCommand> encrypted = command instanceof Transaction transaction
-                ? secrets.encrypted(encoder.withBegunDurations(transaction, context.secrets(write)::isSecret), write, context,
+                ? secrets.encrypted(CommandEncoder.withBegunDurations(transaction, write, context), write, context,
                         pending.deadline).thenCompose(it -> secrets.revealing(it, write, context, pending.deadline))
                 : CompletableFuture.completedFuture(command);
-        Cause operation = write.kind().cause(write, context).revealing(context.secrets(write).revealed());
+        Cause operation = write.intent().revealing(context.secrets(write).revealed());
         Cause cause = write.is(Write.Option.PROPOSED) ? operation.proposed()
                 : operation.with(Cause.Detail.ACCEPTED, accepted(write));
         CompletableFuture<Outcome> applied = encrypted
@@ -71,7 +70,7 @@ record CommandSender(RetryingNodeClient nodeClient, CommandEncoder encoder, Secr
         }
         pending.outcome = outcome;
         PublishedState after = nodeClient.node().state();
-        AuditLog.revealed(write, outcome, context.secrets(write).revealed());
+        WriteAudit.revealed(write, outcome, context.secrets(write).revealed());
         write.kind().committed(write, context.encryption(), after);
         return CompletableFuture.completedFuture(OutcomeDecoder.decode(write, outcome, context, after.visible()));
     }

@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
@@ -99,7 +100,7 @@ public final class DriftSearch {
                         new ImportDrift.Author(plan.revision(), plan.by(), plan.at(), plan.comment())));
             } else if (present == null) {
                 absent.add(name);
-            } else if (!isOfSource(present)) {
+            } else if (!isOfSource(present) && present.revision() > marks.source.exportedAt()) {
                 found.add(new ImportDrift(name, ImportDrift.Kind.WRITTEN,
                         new ImportDrift.Author(present.revision(), present.modifiedBy(), present.modifiedAt(),
                                 present.comment())));
@@ -139,8 +140,10 @@ public final class DriftSearch {
             boolean isSinceBase = base.get(name).isPresent();
             if (removal != null && !marks.source.hasMarked(marks.state.operationOf(removal))
                     && (isSinceBase || hasEarlierRemovals)) {
-                found.add(new ImportDrift(name, ImportDrift.Kind.REMOVED,
-                        new ImportDrift.Author(removal.revision(), removal.by(), removal.at(), removal.comment())));
+                if (!isMeant(removal)) {
+                    found.add(new ImportDrift(name, ImportDrift.Kind.REMOVED,
+                            new ImportDrift.Author(removal.revision(), removal.by(), removal.at(), removal.comment())));
+                }
                 unexplained -= isSinceBase ? 0 : 1;
             }
         }
@@ -149,5 +152,15 @@ public final class DriftSearch {
                     .forEach(it -> found.add(new ImportDrift(it, ImportDrift.Kind.UNKNOWN, null)));
         }
         return found;
+    }
+
+    /**
+     * Whether the caller means to add what {@code removal} has removed: the file was exported after it, or it has only taken
+     * back an earlier attempt. A pipeline must not repeat what people have taken back, so that needs the intent to add.
+     */
+    private boolean isMeant(Revision removal) {
+        Cause.Kind kind = marks.state.operationOf(removal).kind();
+        return removal.revision() <= marks.source.exportedAt()
+                || (marks.source.onlyAdds() && (kind == Cause.Kind.UNDO || kind == Cause.Kind.ROLLBACK));
     }
 }

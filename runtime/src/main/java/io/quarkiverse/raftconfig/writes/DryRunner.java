@@ -10,7 +10,7 @@ import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Finds the outcome that a write would have, without making it. On a follower, a member checks the write too. */
-record DryRunner(RetryingNodeClient nodeClient, WriteValidator validator, CommandEncoder encoder) {
+record DryRunner(RetryingNodeClient nodeClient, WriteValidator validator) {
 
     /** Ends a dry run, and a write that has nothing to send. */
     CompletableFuture<CompletedWrite> answerWithoutSending(PendingWrite pending, WriteContext context,
@@ -35,13 +35,13 @@ record DryRunner(RetryingNodeClient nodeClient, WriteValidator validator, Comman
                 || !new UsageRules(validator, write, context, pending.checkResults).rejectsUnchecked()) {
             return next.run(pending, context);
         }
-        return checkOnMember(pending, encoder.encode(write, context), context)
+        return checkOnMember(pending, write.kind().encode(write, context), context)
                 .thenCompose(checked -> next.run(pending, context));
     }
 
     /** The outcome that the changes would have now. */
     CompletableFuture<Outcome> preview(PendingWrite pending, WriteContext context) {
-        StampedCommand command = encoder.encode(pending.write, context);
+        StampedCommand command = pending.write.kind().encode(pending.write, context);
         CompletableFuture<WriteContext> accepted = !nodeClient.node().isFollower() ? CompletableFuture.completedFuture(context)
                 : checkOnMember(pending, command, context);
         return accepted.thenApply(checked -> {

@@ -6,7 +6,7 @@ import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 
 /** Rejects or withdraws a proposal. No property changes, so it has no rules. */
-public final class EndProposalWrite extends WriteKind {
+public final class EndProposalWrite extends TransactionWrite {
     private final long proposalRevision;
 
     /** @param proposalRevision at which the proposal was made */

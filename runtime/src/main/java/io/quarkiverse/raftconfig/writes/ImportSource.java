@@ -14,8 +14,10 @@ import io.quarkiverse.raftconfig.properties.state.Cause.Detail;
  * @param name the same for all versions of the file, without blanks
  * @param commit the version of the file, without blanks; null if unknown
  * @param prefix of the properties that the file is about; empty for all
+ * @param exportedAt the revision at which the file was exported, so that it has the changes up to there; 0 if it is no export
+ * @param onlyAdds whether its caller only wants to add what the application does not get from the store yet
  */
-public record ImportSource(String name, @Nullable String commit, String prefix) {
+public record ImportSource(String name, @Nullable String commit, String prefix, long exportedAt, boolean onlyAdds) {
 
     /** @param count how many properties the source has after the import */
     Cause cause(int count) {

@@ -20,8 +20,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** The kinds of writes whose caller lists the changes. They share the way to recognize a retry. */
-abstract sealed class ListedChangesWrite extends WriteKind
-        permits ChangeWrite, RecognizedUndoWrite, ImportWrite, BeginPlanWrite, EndPlanWrite {
+abstract class ListedChangesWrite extends TransactionWrite {
 
     ListedChangesWrite(WritePolicy policy) {
         super(policy);
@@ -37,17 +36,11 @@ abstract sealed class ListedChangesWrite extends WriteKind
         return write;
     }
 
-    @Override
-    final boolean restoresState(Write write, WriteContext context) {
-        return RecognizedUndoWrite.isUndoToEarlierState(write, context);
-    }
-
     /** The first attempt may have encrypted its secrets with another key, or not at all. */
     @Override
-    final List<? extends StampedCommand> firstCommands(Write write, long revision, WriteContext context,
-            RetryDetector retries) {
+    final List<? extends StampedCommand> firstCommands(Write write, long revision, WriteContext context) {
         Transaction asked = write.transaction();
-        Predicate<String> marked = retries.beforeFirstAttempt(write, context).secrets(write)::isSecret;
+        Predicate<String> marked = context.beforeFirstAttempt(write).secrets(write)::isSecret;
         if (write.is(Write.Option.PROPOSED)) {
             return context.encryption().copies(encodeProposal(write), marked);
         }

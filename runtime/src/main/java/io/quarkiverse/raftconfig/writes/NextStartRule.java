@@ -30,7 +30,7 @@ public record NextStartRule(ApplicationChecks values) {
 
     /** May block. */
     void check(Write write, WriteContext context) {
-        boolean isExempt = write.origin() != Write.Origin.FOLLOWER && write.kind().restoresState(write, context);
+        boolean isExempt = write.origin() != Write.Origin.FOLLOWER && write.returnsToEarlierState(context);
         List<CodedViolation> problems = isExempt ? List.of() : problems(write, context, true);
         if (problems.isEmpty()) {
             return;
@@ -57,14 +57,14 @@ public record NextStartRule(ApplicationChecks values) {
         boolean isTemporary = write.schedule().until() != null;
         DecryptedState state = context.decrypted();
         List<CodedViolation> problems = problems(changes, isTemporary, state);
-        long proposal = write.kind().approvedProposal();
+        long proposal = write.proposalWithoutCause(context);
         return exemptsRollback && !problems.isEmpty() && proposal != 0
                 && isProposedRollback(proposal, changes, isTemporary, state) ? List.of() : problems;
     }
 
     /**
-     * Whether the proposal broke this rule when it was made. Then it is a rollback, because any other write would have been
-     * rejected. This also works below the feature level that stores the cause of a proposal.
+     * Only for a proposal without a stored cause: whether it broke this rule when it was made. Then it is a rollback, because
+     * any other write would have been rejected.
      */
     public boolean isProposedRollback(long proposal, List<Change> changes, boolean isTemporary, DecryptedState state) {
         DecryptedState own = state.reaches(proposal) ? state

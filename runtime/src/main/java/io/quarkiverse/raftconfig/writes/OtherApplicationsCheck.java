@@ -8,6 +8,7 @@ import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
@@ -44,7 +45,7 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
         Transaction transaction = write.transaction();
         return !transaction.compares().isEmpty() && write.kind().policy().topic() != null
                 && nodeClient.node().knownApplications().hasOtherBuilds()
-                && (RecognizedUndoWrite.isUndo(write, local) || !transaction.otherwise().isEmpty()
+                && (write.intent().kind() == Cause.Kind.UNDO || !transaction.otherwise().isEmpty()
                         || CheckRequests.comparesFail(transaction, local));
     }
 
@@ -90,7 +91,7 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
     /** A return to an earlier state is allowed even if it prevents a start. Then the HTTP response has a warning. */
     private CompletableFuture<CombinedCheckResults> startProblems(Write write, WriteContext context, Deadline deadline) {
         if (write.origin() != Write.Origin.HTTP
-                || (!write.kind().mayBeRollback() && !write.kind().restoresState(write, context))) {
+                || (!write.returnsToEarlierState(context) && write.proposalWithoutCause(context) == 0)) {
             return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
         }
         CompletableFuture<CombinedCheckResults> ofOthers = nodeClient.askingOthers(

@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Plans;
@@ -117,5 +118,11 @@ final class OutcomeDecoder {
                 .map(PlanEvent::plan);
         return Stream.concat(earlier.stream(), cancelled).distinct()
                 .filter(it -> write.schedule().isNow() || it.kind() != PlannedChange.Kind.END).toList();
+    }
+
+    /** The same property with a value that responses show as masked. */
+    static Property withheld(Property property) {
+        return new Property(property.name(), EncryptedValue.WITHHELD, property.revision(), property.createdRevision(),
+                property.version(), property.modifiedBy(), property.modifiedAt(), property.comment());
     }
 }

@@ -12,6 +12,7 @@ import io.quarkiverse.raftconfig.cluster.follow.ObjectionKind;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Plans;
@@ -63,7 +64,7 @@ public record RequiredTrials(WriteValidator validator) {
     }
 
     private boolean needsTrial(Change change, Write write, ClientVisibleState state) {
-        return validator.needsTrial(change.name()) && !write.kind().undoesRevision() && !isKnown(change, state);
+        return validator.needsTrial(change.name()) && !isKnown(change, write, state);
     }
 
     /** The same write. If an administrator leaves out its trial, the comment says so. */
@@ -88,16 +89,23 @@ public record RequiredTrials(WriteValidator validator) {
                 + (validator.names().isTriedForApplication(change.name()) ? "application-trial" : "trial"));
     }
 
-    /** Whether the property has this value, or had it before the last change. The values of secrets are not compared. */
-    private boolean isKnown(Change change, ClientVisibleState state) {
+    /**
+     * Whether the property has this value, or had it before the last change. A value that an undo or a rollback has taken back
+     * does not count, because it may have done harm. The values of secrets are not compared.
+     */
+    private boolean isKnown(Change change, Write write, ClientVisibleState state) {
         String value = change.value();
-        if (SecretClassifier.isStoredSecret(change.name(), value, validator.names())) {
-            return false;
-        } else if (Objects.equals(value, valueOf(state.find(change.name())))) {
+        boolean isCompared = !SecretClassifier.isStoredSecret(change.name(), value, validator.names());
+        if (isCompared && Objects.equals(value, valueOf(state.find(change.name())))) {
             return true;
         }
-        List<Revision> changes = state.historyOf(change.name());
-        return !changes.isEmpty() && Objects.equals(value, valueOf(changes.get(0).changes().get(0).before()));
+        Revision last = state.historyOf(change.name()).stream().findFirst().orElse(null);
+        Cause.Kind kind = last == null ? null : state.operationOf(last).kind();
+        if (kind == Cause.Kind.UNDO || kind == Cause.Kind.ROLLBACK) {
+            return false;
+        }
+        return write.intent().kind() == Cause.Kind.UNDO
+                || (isCompared && last != null && Objects.equals(value, valueOf(last.changes().get(0).before())));
     }
 
     private static @Nullable String valueOf(@Nullable Property property) {

@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Restores a backup into an empty cluster. It has no single command: {@link BackupRestorer} sends it in parts. */
-public final class RestoreWrite extends WriteKind {
+public final class RestoreWrite extends TransactionWrite {
     private final Backup backup;
 
     public RestoreWrite(Backup backup) {
@@ -45,12 +45,6 @@ public final class RestoreWrite extends WriteKind {
         }
         values.throwIfUnreadable();
         return write.changing(changes);
-    }
-
-    /** Checks each name and value. The total size is only limited by the capacity of the store. */
-    @Override
-    void checkSizes(Write write, WriteValidator validator) {
-        write.concerned().forEach(validator::checkSizes);
     }
 
     /** Earlier versions have stored settings that are protected now, so a backup may have them. No application reads them. */

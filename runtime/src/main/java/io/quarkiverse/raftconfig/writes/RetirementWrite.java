@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** Removes an application: its properties, plans, proposals, tokens and webhooks. Its history stays. */
-public final class RetirementWrite extends WriteKind {
+public final class RetirementWrite extends TransactionWrite {
     private final String application;
 
     public RetirementWrite(String application) {
@@ -28,18 +28,13 @@ public final class RetirementWrite extends WriteKind {
         if (changes.isEmpty()) {
             throw new RejectedWrite(RejectedWrite.Reason.NOT_FOUND, "The store has nothing of the application " + application);
         }
-        return write.changing(changes);
+        return write.changing(changes).intending(Cause.of(Cause.Kind.RETIREMENT).with(Cause.Detail.APPLICATION, application));
     }
 
     /** The removal of tokens, webhooks and proposals needs no check or approval. */
     @Override
     Stream<Change> checkedInternal(Write write) {
         return write.internal().stream().filter(it -> Plans.KIND.has(it.name()));
-    }
-
-    @Override
-    Cause cause(Write write, WriteContext context) {
-        return Cause.of(Cause.Kind.RETIREMENT).with(Cause.Detail.APPLICATION, application);
     }
 
     @Override

@@ -24,10 +24,8 @@ import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
  * <p>
  * The state remembers a fingerprint of the first command. That is enough if the same write always gives the same command.
  * Plans, approvals and some rollbacks depend on the state and the time, so their {@link WriteKind} looks in the history.
- *
- * @param keysAgeMillis how long a key is remembered
  */
-record RetryDetector(RetryingNodeClient nodeClient, long keysAgeMillis) {
+record RetryDetector(RetryingNodeClient nodeClient) {
 
     /** Ends a retry with its first result. It is not checked again, but the applications say who uses its values. */
     CompletableFuture<CompletedWrite> answerRetry(PendingWrite pending, WriteContext context, Pipeline<CompletedWrite> next) {
@@ -49,28 +47,6 @@ record RetryDetector(RetryingNodeClient nodeClient, long keysAgeMillis) {
         return scope == null || key == null ? write : write.with(write.transaction().withKey(scope.keyOf(key)));
     }
 
-    /** Whether {@code context} knows the key of {@code write}. A dry run ignores its key. */
-    boolean isKeyKnown(Write write, WriteContext context) {
-        return earlier(write, context) != null;
-    }
-
-    private PublishedState.@Nullable Earlier earlier(Write write, WriteContext context) {
-        return write.transaction().idempotencyKey() == null || write.is(Write.Option.DRY_RUN) ? null
-                : context.stored().earlierWith(stamped(write.transaction(), context));
-    }
-
-    /** The state that the first attempt of {@code write} has changed, as far as it is known; otherwise {@code context}. */
-    WriteContext beforeFirstAttempt(Write write, WriteContext context) {
-        PublishedState.Earlier earlier = earlier(write, context);
-        long before = earlier == null || earlier.hasFailed() ? -1 : earlier.revision() - 1;
-        WriteContext own = before < 0 ? context : context.narrowedTo(write);
-        return before >= 0 && own.visible().reaches(before) ? own.asOf(before) : context;
-    }
-
-    private StampedCommand stamped(StampedCommand command, WriteContext context) {
-        return command.stamped(new Transaction.Stamp(context.now().logMillis(), 0, keysAgeMillis));
-    }
-
     /**
      * Null if the key is new, or has expired.
      *
@@ -78,7 +54,7 @@ record RetryDetector(RetryingNodeClient nodeClient, long keysAgeMillis) {
      */
     @Nullable
     CompletedWrite firstResult(Write write, WriteContext whole) {
-        PublishedState.Earlier earlier = earlier(write, whole);
+        PublishedState.Earlier earlier = whole.firstAttempt(write);
         if (earlier == null) {
             return null;
         }
@@ -105,7 +81,7 @@ record RetryDetector(RetryingNodeClient nodeClient, long keysAgeMillis) {
      */
     @Nullable
     Long revisionOfFirstAttempt(Write write, WriteContext context) {
-        PublishedState.Earlier earlier = earlier(write, context);
+        PublishedState.Earlier earlier = context.firstAttempt(write);
         Transaction asked = write.transaction();
         if (earlier == null || earlier.hasFailed() || earlier.revision() <= asked.expectedRevision()) {
             return null;
@@ -128,8 +104,8 @@ record RetryDetector(RetryingNodeClient nodeClient, long keysAgeMillis) {
         ClientVisibleState state = context.visible();
         // A follower adds its name to the author, which the fingerprint does not cover.
         Revision made = revision < state.oldestRevision() ? null : state.findRevision(revision);
-        for (StampedCommand command : write.kind().firstCommands(write, revision, context, this)) {
-            Outcome outcome = context.stored().answerTo(stamped(made == null ? command : command.named(made.by()), context));
+        for (StampedCommand command : write.kind().firstCommands(write, revision, context)) {
+            Outcome outcome = context.stored().answerTo(context.stamped(made == null ? command : command.named(made.by())));
             if (outcome != null) {
                 WriteErrors.throwIfRejected(outcome, command);
                 if (outcome instanceof Outcome.Applied applied && !applied.succeeded() && write.is(Write.Option.PROPOSED)) {

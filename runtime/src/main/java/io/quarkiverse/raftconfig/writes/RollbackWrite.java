@@ -36,7 +36,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** Returns the properties below a prefix, and their plans, to an earlier revision. */
-public final class RollbackWrite extends WriteKind {
+public final class RollbackWrite extends TransactionWrite {
     private final long toRevision;
     private final String prefix;
 
@@ -73,7 +73,7 @@ public final class RollbackWrite extends WriteKind {
             }
         }
         values.throwIfUnreadable();
-        return write.changing(changes);
+        return write.changing(changes).intending(intent());
     }
 
     /** With internal names, and with the values as they were stored. */
@@ -88,11 +88,6 @@ public final class RollbackWrite extends WriteKind {
     }
 
     @Override
-    boolean mayBeRollback() {
-        return true;
-    }
-
-    @Override
     Stream<Property> valueSources(PublishedState stored) {
         return stored.back(toRevision, prefix, Clocks.NOTHING_IS_OVER).stream().map(PropertyChange::after)
                 .filter(Objects::nonNull);
@@ -104,11 +99,11 @@ public final class RollbackWrite extends WriteKind {
      * checked changes is sent.
      */
     @Override
-    StampedCommand encode(Write write, WriteContext context, CommandEncoder encoder) {
+    StampedCommand encode(Write write, WriteContext context) {
         boolean meetsApprovals = context.encryption().names().haveApprovals()
                 && (write.origin() == Write.Origin.HTTP || Proposal.areBelow(prefix));
         return meetsApprovals || needsTransaction(context.stored()) || bringsBackClearText(write, context)
-                ? encoder.transaction(write, context)
+                ? CommandEncoder.transaction(write, context)
                 : command(write.transaction());
     }
 
@@ -130,8 +125,7 @@ public final class RollbackWrite extends WriteKind {
                 .expecting(asked.expectedRevision()).withExpectedPrefix(asked.expectedPrefix());
     }
 
-    @Override
-    Cause cause(Write write, WriteContext context) {
+    private Cause intent() {
         return Cause.of(Cause.Kind.ROLLBACK).with(Cause.Detail.REVISION, toRevision);
     }
 
@@ -153,10 +147,10 @@ public final class RollbackWrite extends WriteKind {
         Predicate<String> isSecret = before.secrets(write)::isStillSecret;
         List<PropertyChange> changes = storedChanges(before).stream()
                 .map(it -> it.after() == null || !isSecret.test(it.name()) ? it
-                        : new PropertyChange(it.name(), it.before(), SecretWrites.withheld(it.after())))
+                        : new PropertyChange(it.name(), it.before(), OutcomeDecoder.withheld(it.after())))
                 .toList();
         Revision preview = new Revision(done.revision(), "", before.now().wall(), null, changes);
-        return CompletedWrite.of(done, ClientVisibleState.visible(changes), PlanEvent.in(preview, cause(write, before)));
+        return CompletedWrite.of(done, ClientVisibleState.visible(changes), PlanEvent.in(preview, intent()));
     }
 
     private static CompletedWrite resultOf(Outcome.RolledBack outcome, ClientVisibleState after) {
@@ -186,7 +180,7 @@ public final class RollbackWrite extends WriteKind {
      * the default comment.
      */
     @Override
-    List<? extends StampedCommand> firstCommands(Write write, long revision, WriteContext context, RetryDetector retries) {
+    List<? extends StampedCommand> firstCommands(Write write, long revision, WriteContext context) {
         Transaction asked = write.transaction().with(List.of(), List.of());
         Stream<Transaction> forms = defaultComment(toRevision).equals(asked.comment())
                 ? Stream.of(asked, asked.commented(null))
@@ -223,10 +217,5 @@ public final class RollbackWrite extends WriteKind {
         ConfigTable afterEnds = state.permanentAt(toRevision);
         return state.diff(toRevision, revision, prefix).stream().allMatch(it -> afterEnds.get(it.name())
                 .map(Property::value).equals(Optional.ofNullable(it.after()).map(Property::value))) ? made : null;
-    }
-
-    @Override
-    void checkSizes(Write write, WriteValidator validator) {
-        validator.checkSizesOfMany("a rollback changes ", write.concerned().stream());
     }
 }

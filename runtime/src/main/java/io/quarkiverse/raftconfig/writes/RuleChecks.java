@@ -6,34 +6,116 @@ import java.util.Set;
 
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /**
- * What a {@link WriteRule} can look at, and the code of the short rules. The other rules have a class.
+ * Checks each {@link WriteRule}. The short rules are here, and the others have a class.
  *
  * @param checkResults of the other applications; only known in {@link WriteRule.Stage#AFTER_CHECK_RESULTS}
  */
-record RuleChecks(WriteValidator validator, SecretReaders secretReaders, RetryDetector retries, Write write,
-        WriteContext context, CombinedCheckResults checkResults) {
+record RuleChecks(WriteValidator validator, Write write, WriteContext context,
+        CombinedCheckResults checkResults) {
 
     /** A stored plan has four digits for the year. */
     private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
 
-    UsageRules usage() {
+    /** Throws if the write violates {@code rule}. */
+    void check(WriteRule rule) {
+        Runnable check = switch (rule) {
+            case TIMES -> this::checkTimes;
+            case KEY -> this::requireKey;
+            case IF_MATCH -> this::requireIfMatch;
+            case IF_MATCH_FOR_SECRETS -> () -> SecretOverwriteGuard.check(write, context);
+            case REQUIRED_TRIAL -> () -> new RequiredTrials(validator).check(write, context.visible());
+            case TRIAL_TERMS -> () -> new RequiredTrials(validator).checkTerms(write, context.visible(), context.node());
+            case APPROVAL -> this::checkApproval;
+            case RESERVED_NAMES -> this::refuseReservedNames;
+            case PROPOSABLE -> () -> RequiredApprovals.checkProposable(write);
+            case SIZE -> this::checkSizes;
+            case NAMES -> () -> validator.checkNames(write, context);
+            case TYPES -> () -> validator.checkTypes(write, context);
+            case NEW_VALUES -> () -> validator.checkNewValues(write, context);
+            case RIGHTS -> this::checkRights;
+            case CONDITIONS -> write.kind().policy() == WritePolicy.IMPORT ? this::checkImportCondition : this::checkConditions;
+            case REVEALABLE -> this::checkRevealable;
+            case DRIFT -> () -> DriftSearch.check(write, context);
+            case REMOVALS -> this::checkRemovals;
+            case PLANNABLE -> this::checkPlannable;
+            case NEXT_START -> () -> new NextStartRule(validator.values()).check(write, context);
+            case OVERRIDES -> () -> DriftSearch.checkOverrides(write, checkResults);
+            case KNOWN_NAMES -> usage()::checkKnown;
+            case USED_NAMES -> usage()::checkUsed;
+            case READABLE_SECRETS -> () -> new SecretReaders(context.node(), validator).check(write, context, checkResults);
+            case CHECKED -> usage()::requireChecks;
+            case TRIABLE -> usage()::checkTriable;
+        };
+        check.run();
+    }
+
+    /** Whether a state that lags behind is not good enough to check {@code rule}. */
+    static boolean needsCurrentState(WriteRule rule, Write write, WriteValidator validator) {
+        return switch (rule) {
+            case CONDITIONS -> SecretOverwriteGuard.guards(write);
+            case REVEALABLE -> write.is(Write.Option.NOT_SECRET);
+            case PLANNABLE -> !write.schedule().isNow();
+            case NEXT_START -> new NextStartRule(validator.values()).mayReject(write);
+            default -> false;
+        };
+    }
+
+    private void checkSizes() {
+        switch (write.kind().policy()) {
+            // Only the capacity of the store limits the total size.
+            case RESTORE -> write.concerned().forEach(validator::checkSizes);
+            case ROLLBACK -> validator.checkSizesOfMany("a rollback changes ", write.concerned().stream());
+            case CHANGE, UNDO -> {
+                if (write.kind().listsChanges()) {
+                    validator.checkSizesOfTransaction(write);
+                } else {
+                    validator.checkSizesOfMany("an undo changes ", write.concerned().stream());
+                }
+            }
+            // What a write plans comes on top of these limits.
+            default -> validator.checkSizesOfImport(write.changes().stream());
+        }
+    }
+
+    /** Only for a write that plans a change or has a guarded secret, because its failure in the log would use up its key. */
+    private void checkConditions() {
+        if (!write.schedule().isNow() || SecretOverwriteGuard.guards(write)) {
+            WriteErrors.throwIfRejected(context.preview(write.transaction()), write.transaction());
+        }
+    }
+
+    /** Saves sending a large command that would fail, unless the state must remember the failure for its key. */
+    private void checkImportCondition() {
+        Transaction transaction = write.transaction();
+        boolean isSentInVain = transaction.idempotencyKey() == null || transaction.changes().isEmpty();
+        long expected = transaction.expectedRevision();
+        if (isSentInVain && expected != Transaction.ANY_REVISION
+                && !context.stored().isUnchangedBelow(expected, transaction.expectedPrefix())) {
+            throw new RevisionMismatch(Outcome.WHOLE_STATE, context.stored().revision());
+        }
+    }
+
+    private UsageRules usage() {
         return new UsageRules(validator, write, context, checkResults);
     }
 
-    void requireKey() {
+    private void requireKey() {
         if (!write.is(Write.Option.SECRET)) {
             return;
-        } else if (secretReaders.node().isFollower()) {
+        } else if (context.node().isFollower()) {
             throw RejectedWrite.conflict("Nothing was written, because followers can't write secrets. Send it to a member");
         } else if (!validator.encryption().isOn()) {
             throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT, ReasonCode.SECRET_NEEDS_KEY.of());
@@ -41,13 +123,13 @@ record RuleChecks(WriteValidator validator, SecretReaders secretReaders, RetryDe
     }
 
     /** A plan would keep the secret value in clear text, and a proposal would show the new one before its approval. */
-    void checkRevealable() {
+    private void checkRevealable() {
         Set<String> revealed = context.secrets(write).revealed();
         if (revealed.isEmpty()) {
             return;
         }
         String names = PropertyName.shortened(revealed, name -> name);
-        if (secretReaders.node().isFollower()) {
+        if (context.node().isFollower()) {
             throw RejectedWrite.conflict("Nothing was written, because followers can't change secrets. Send it to a member");
         } else if (!write.schedule().isNow()) {
             throw WriteErrors.refused("secret",
@@ -59,7 +141,7 @@ record RuleChecks(WriteValidator validator, SecretReaders secretReaders, RetryDe
         }
     }
 
-    void checkTimes() {
+    private void checkTimes() {
         if (!write.schedule().isNow() && !write.transaction().compares().isEmpty()) {
             throw WriteErrors.refused(write.schedule().isLater() ? "at" : "until",
                     ReasonCode.NOT_POSSIBLE.of("is not possible for a transaction with a comparison"));
@@ -97,22 +179,22 @@ record RuleChecks(WriteValidator validator, SecretReaders secretReaders, RetryDe
                 : WriteErrors.refused(field, ReasonCode.INVALID_TIME.of(message));
     }
 
-    void requireIfMatch() {
+    private void requireIfMatch() {
         if (write.is(Write.Option.UNCONDITIONAL)) {
             throw RejectedWrite.of(RejectedWrite.Reason.NO_CONDITION, ReasonCode.IMPORT_NEEDS_REVISION.of());
         }
     }
 
     /** A skipped trial adds words to the comment, and these count towards the limit of its length. */
-    void checkApproval() {
+    private void checkApproval() {
         new RequiredApprovals(validator.names()).check(new RequiredTrials(validator).withExemption(write));
     }
 
-    void checkRights() {
+    private void checkRights() {
         write.rights().requireWrite(write.concerned().stream().map(Change::name).distinct().toList());
     }
 
-    void refuseReservedNames() {
+    private void refuseReservedNames() {
         if (RecordKind.areProperties(write.changes())) {
             return;
         }
@@ -132,7 +214,7 @@ record RuleChecks(WriteValidator validator, SecretReaders secretReaders, RetryDe
         }
     }
 
-    void checkRemovals() {
+    private void checkRemovals() {
         List<Change> removals = write.changes().stream().filter(it -> it.value() == null).toList();
         if (removals.size() > write.importSafeguards().removalsMax()) {
             throw WriteErrors.refused("maxRemovals",
@@ -141,7 +223,7 @@ record RuleChecks(WriteValidator validator, SecretReaders secretReaders, RetryDe
         }
     }
 
-    void checkPlannable() {
+    private void checkPlannable() {
         if (write.schedule().isNow()) {
             return;
         } else if (write.transaction().idempotencyKey() != null) {

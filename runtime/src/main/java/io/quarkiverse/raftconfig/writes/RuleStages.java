@@ -5,11 +5,11 @@ import java.util.concurrent.CompletableFuture;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Checks the rules of a write, one {@link WriteRule.Stage} at a time. */
-record RuleStages(WriteValidator validator, SecretReaders secretReaders, RetryDetector retries) {
+record RuleStages(WriteValidator validator) {
 
     /** A write whose changes depend on the state has none yet, so {@link #checkAfterRead} checks this stage for it. */
     <R> CompletableFuture<R> checkBeforeRead(PendingWrite pending, WriteContext local, Pipeline<R> next) {
-        pending.write = RecognizedUndoWrite.recognize(pending.asked, local);
+        pending.write = UndoByTransaction.withGuessedIntent(pending.asked, local);
         if (!pending.write.kind().computesChangesFromState()) {
             checkChanges(pending, local);
         }
@@ -20,7 +20,7 @@ record RuleStages(WriteValidator validator, SecretReaders secretReaders, RetryDe
         if (pending.write.kind().computesChangesFromState()) {
             checkChanges(pending, context);
         }
-        pending.write = RecognizedUndoWrite.recognize(pending.write, context);
+        pending.write = UndoByTransaction.withGuessedIntent(pending.write, context);
         check(pending, context, WriteRule.Stage.AFTER_READ);
         return next.run(pending, context);
     }
@@ -30,23 +30,23 @@ record RuleStages(WriteValidator validator, SecretReaders secretReaders, RetryDe
         RequiredApprovals approvals = new RequiredApprovals(validator.names());
         pending.write = pending.write.kind().withChanges(pending.write, context);
         WriteValidator.checkNameLengths(pending.write.transaction());
-        pending.write = approvals.proposedIfRequired(new SecretOverwriteGuard(retries).guarded(pending.write, context));
+        pending.write = approvals.proposedIfRequired(SecretOverwriteGuard.guarded(pending.write, context));
         check(pending, context, WriteRule.Stage.BEFORE_READ);
         pending.write = approvals.withExemption(new RequiredTrials(validator).withExemption(pending.write));
     }
 
     /** Whether the rules of {@code write} need the current state: this node may lag behind. */
     boolean needCurrentState(Write write) {
-        return write.rules().stream().anyMatch(rule -> rule.needsCurrentState(write, validator));
+        return write.rules().stream().anyMatch(rule -> RuleChecks.needsCurrentState(rule, write, validator));
     }
 
     /** Throws at the first rule of {@code stage} that the write violates. */
     void check(PendingWrite pending, WriteContext context, WriteRule.Stage stage) {
-        RuleChecks checks = new RuleChecks(validator, secretReaders, retries, pending.write, context, pending.checkResults);
+        RuleChecks checks = new RuleChecks(validator, pending.write, context, pending.checkResults);
         for (WriteRule rule : pending.write.rules()) {
             if (rule.stage() == stage && (rule != WriteRule.NEXT_START || pending.dependsOnState)) {
                 pending.rule = rule;
-                rule.check(checks);
+                checks.check(rule);
             }
         }
         pending.rule = null;

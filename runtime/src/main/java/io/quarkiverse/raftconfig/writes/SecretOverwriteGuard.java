@@ -14,13 +14,15 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.reason.RejectedWrite;
 
 /** Without {@code If-Match}, a secret can only be created and not overwritten, because the client can't have read its value. */
-record SecretOverwriteGuard(RetryDetector retries) {
+final class SecretOverwriteGuard {
+    private SecretOverwriteGuard() {
+    }
 
     /**
      * The same write, in which the listed secrets are expected to be absent. Unlike a check, an expectation also covers a
      * secret that is created while this write is in progress.
      */
-    Write guarded(Write write, WriteContext context) {
+    static Write guarded(Write write, WriteContext context) {
         if (!isGuarded(write)) {
             return write;
         }
@@ -39,9 +41,9 @@ record SecretOverwriteGuard(RetryDetector retries) {
     }
 
     /** {@link WriteRule#IF_MATCH_FOR_SECRETS}. It also applies if only the restored value is secret. */
-    void check(Write write, WriteContext context) {
+    static void check(Write write, WriteContext context) {
         if (write.is(Write.Option.UNCONDITIONAL)) {
-            WriteSecrets secrets = retries.beforeFirstAttempt(write, context).secrets(write);
+            WriteSecrets secrets = context.beforeFirstAttempt(write).secrets(write);
             Predicate<Change> restoresSecret = it -> it.value() != null && secrets.isSecret(it.name());
             write.concerned().stream().filter(restoresSecret).findFirst().ifPresent(secret -> {
                 throw RejectedWrite.of(RejectedWrite.Reason.NO_CONDITION, ReasonCode.SECRET_ROLLED_BACK.of(secret.name()));
@@ -50,8 +52,8 @@ record SecretOverwriteGuard(RetryDetector retries) {
     }
 
     /** The caller could read a value that was in clear text until now, so that value needs no {@code If-Match}. */
-    private Predicate<Change> putsSecret(Write write, WriteContext context) {
-        WriteContext before = retries.beforeFirstAttempt(write, context);
+    private static Predicate<Change> putsSecret(Write write, WriteContext context) {
+        WriteContext before = context.beforeFirstAttempt(write);
         WriteSecrets secrets = before.secrets(write);
         return it -> it.value() != null && (secrets.isEncrypted(it.name()) || secrets.isSecretName(it.name())
                 || (secrets.isSecret(it.name()) && before.stored().find(it.name()) == null));

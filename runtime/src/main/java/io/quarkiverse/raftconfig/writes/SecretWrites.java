@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption.Choice;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.Features;
@@ -61,7 +62,8 @@ final class SecretWrites {
                 && SecretEncryption.hasSecret(transaction, context.secrets(write)::isMarked);
         return encrypted(transaction, context.secrets(write)::isSecret, isRequired, deadline,
                 new Deadline(node, Math.min(meeting.atMillis(), halfAtMillis)))
-                .thenApply(encoded -> write.kind().undoesRevision() ? withoutDowngrade(encoded, write, context) : encoded);
+                .thenApply(encoded -> write.intent().kind() == Cause.Kind.UNDO ? withoutDowngrade(encoded, write, context)
+                        : encoded);
     }
 
     /**
@@ -169,15 +171,9 @@ final class SecretWrites {
         List<Outcome.Result> results = applied.results().stream().map(result -> {
             Property it = result.property();
             return it == null || EncryptedValue.isEncrypted(it.value()) || !isMarked.test(it.name()) ? result
-                    : new Outcome.Result(result.name(), withheld(it), result.existed());
+                    : new Outcome.Result(result.name(), OutcomeDecoder.withheld(it), result.existed());
         }).toList();
         return completed.with(new Outcome.Applied(applied.revision(), applied.succeeded(), results, applied.repeated()));
-    }
-
-    /** The same property with a value that responses show as masked. */
-    static Property withheld(Property property) {
-        return new Property(property.name(), EncryptedValue.WITHHELD, property.revision(), property.createdRevision(),
-                property.version(), property.modifiedBy(), property.modifiedAt(), property.comment());
     }
 
     private static Transaction bounded(Transaction encrypted) {

@@ -35,7 +35,7 @@ import io.quarkiverse.raftconfig.reason.RejectedWrite;
  * <p>
  * Its command is a transaction that expects each property to be as the revision has left it. So it needs no feature level.
  */
-public final class UndoWrite extends WriteKind {
+public final class UndoWrite extends TransactionWrite {
     private final long revision;
     private final String prefix;
     private final boolean choosesPart;
@@ -81,7 +81,7 @@ public final class UndoWrite extends WriteKind {
                     context.unchanged(change.name())));
         }
         values.throwIfUnreadable();
-        return write.changing(changes);
+        return write.changing(changes).intending(intent());
     }
 
     /** No rejection names a property that the caller may not read. */
@@ -105,27 +105,16 @@ public final class UndoWrite extends WriteKind {
                 : Stream.empty();
     }
 
+    /** A member recognizes the undo of a follower by its compares: see {@link UndoByTransaction}. */
     @Override
-    boolean undoesRevision() {
-        return true;
-    }
-
-    @Override
-    boolean restoresState(Write write, WriteContext context) {
-        return UndoneRevision.isAllThatDiffers(write.concerned(), revision, context.visible());
-    }
-
-    /** A member recognizes the undo of a follower by its compares, as a {@link RecognizedUndoWrite}. */
-    @Override
-    StampedCommand encode(Write write, WriteContext context, CommandEncoder encoder) {
-        Transaction command = encoder.transaction(write, context);
-        return !encoder.node().isFollower() ? command
+    StampedCommand encode(Write write, WriteContext context) {
+        Transaction command = CommandEncoder.transaction(write, context);
+        return !context.node().isFollower() ? command
                 : command.comparing(write.changes().stream().map(it -> new Compare(it.name(), it.expectation())).toList(),
                         List.of());
     }
 
-    @Override
-    Cause cause(Write write, WriteContext context) {
+    private Cause intent() {
         return Cause.of(Cause.Kind.UNDO).with(Cause.Detail.REVISION, revision);
     }
 
@@ -137,10 +126,10 @@ public final class UndoWrite extends WriteKind {
         List<PropertyChange> changes = applied.results().stream().map(it -> {
             Property made = it.property();
             return new PropertyChange(it.name(), before.stored().find(it.name()),
-                    made != null && isSecret.test(it.name()) ? SecretWrites.withheld(made) : made);
+                    made != null && isSecret.test(it.name()) ? OutcomeDecoder.withheld(made) : made);
         }).toList();
         Revision made = new Revision(applied.revision(), "", before.now().wall(), null, changes);
-        return resultOf(applied, ClientVisibleState.visible(changes), PlanEvent.in(made, cause(write, before)));
+        return resultOf(applied, ClientVisibleState.visible(changes), PlanEvent.in(made, intent()));
     }
 
     private static CompletedWrite resultOf(Outcome.Applied applied, List<PropertyChange> changes, List<PlanEvent> plans) {
@@ -186,7 +175,7 @@ public final class UndoWrite extends WriteKind {
                 : in(context.stored(), first).names().stream()).map(RecordKind::propertyOf).collect(Collectors.toSet());
         // An exemption puts its words before the comment. Without stored causes, only the default comment shows an undo.
         if (!Objects.toString(made.comment(), "").endsWith(Objects.toString(write.transaction().comment(), ""))
-                || (context.stored().hasStoredCauseOf(first) && !state.operationOf(made).equals(cause(write, context)))) {
+                || (context.stored().hasStoredCauseOf(first) && !state.operationOf(made).equals(intent()))) {
             return null;
         }
         UndoneRevision undone = in(context.stored());
@@ -200,10 +189,5 @@ public final class UndoWrite extends WriteKind {
 
     private static UndoneRevision in(PublishedState stored, long other) {
         return new UndoneRevision(stored, other, "");
-    }
-
-    @Override
-    void checkSizes(Write write, WriteValidator validator) {
-        validator.checkSizesOfMany("an undo changes ", write.concerned().stream());
     }
 }

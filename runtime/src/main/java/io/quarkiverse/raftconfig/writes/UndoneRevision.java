@@ -19,11 +19,9 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Plans;
-import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.RecordKind.OnRollback;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * What one revision has done to the properties below a prefix and to their plans, and what has happened to them since. Values
@@ -112,20 +110,5 @@ final class UndoneRevision {
 
     private static Stream<String> outermostList(String name) {
         return ParsedName.of(name).listsAround().stream().limit(1);
-    }
-
-    /**
-     * Whether all properties have their values from before {@code revision} once {@code changes} have taken it back. With later
-     * changes, an undo produces a state that never existed.
-     */
-    static boolean isAllThatDiffers(List<Change> changes, long revision, ClientVisibleState state) {
-        Set<String> undone = changes.stream().map(Change::name).collect(Collectors.toSet());
-        // An application does not read what others have changed meanwhile, unless that is shared.
-        Set<String> owners = PropertyOwners.ofAll(undone);
-        boolean concernsAll = owners.contains(PropertyOwners.SHARED);
-        Set<String> read = PropertyOwners.readWith(owners.stream());
-        ClientVisibleState own = concernsAll ? state : state.narrowedTo(read);
-        return own.reaches(revision - 1) && own.diff(revision - 1, state.revision(), "").stream().map(PropertyChange::name)
-                .filter(name -> concernsAll || read.contains(PropertyOwners.of(name))).allMatch(undone::contains);
     }
 }

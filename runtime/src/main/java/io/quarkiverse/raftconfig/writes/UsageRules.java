@@ -34,8 +34,7 @@ record UsageRules(WriteValidator validator, Write write, WriteContext context, C
     void checkKnown() {
         // A follower checks its own names itself, and a new build may write them before it is announced.
         boolean isExempt = write.origin() == Write.Origin.FOLLOWER
-                && (!checkResults.areComplete() || !write.kind().policy().hasNewValues()
-                        || RecognizedUndoWrite.isUndo(write, context));
+                && (!checkResults.areComplete() || !write.kind().policy().hasNewValues());
         if (!isExempt && !write.chooses(WriteRule.KNOWN_NAMES, Choice.ACCEPT)) {
             refuse(write.kind().mayRepeatValues() ? withoutSameValues().toList() : write.changes(), name -> {
                 CodedReason unknown = checkResults.byBuild() == null ? null : whyUnknown(name);

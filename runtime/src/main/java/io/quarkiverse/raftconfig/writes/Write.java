@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -16,13 +17,14 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 /**
  * One write, as its caller means it: with the names of its properties, and with secrets in clear text.
  *
+ * @param intent what the caller means, such as the undo of a revision. Rules read it, and it is stored as the cause
  * @param transaction the author, comment, idempotency key and conditions, and the changes unless the kind computes them
  * @param internal changes of plans and proposals that are stored already, by their internal names
  * @param trial of the new values; null for none. It can be used once
  * @param choices what the caller wants for the rules that offer a choice, such as {@code unchecked=accept}
  * @param timeout without the time of the trial
  */
-public record Write(Origin origin, WriteKind kind, Transaction transaction, List<Change> internal,
+public record Write(Origin origin, WriteKind kind, Cause intent, Transaction transaction, List<Change> internal,
         WriteSchedule schedule, @Nullable TrialBeforeWrite trial, WriteRights rights, ImportSafeguards importSafeguards,
         Set<Option> options, Map<WriteRule, WriteRule.Choice> choices,
         Duration timeout) {
@@ -53,13 +55,15 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
         UNCONDITIONAL,
         /** The caller has just made a linearizable read, so the state of this node is recent enough. */
         AFTER_READ,
-        /** It is stored as a proposal. Only {@link RequiredApprovals} sets this. */
+        /** Its client does not state an intent, and may send an undo as an ordinary transaction. */
+        UNSTATED_INTENT,
+        /** It is stored as a proposal. Only {@code RequiredApprovals} sets this. */
         PROPOSED
     }
 
     /** Now and for good, without a trial, by a caller with all rights. */
     public static Write of(Origin origin, WriteKind kind, Transaction transaction, Duration timeout) {
-        return new Write(origin, kind, transaction, List.of(), WriteSchedule.NOW, null, WriteRights.ALL,
+        return new Write(origin, kind, transaction.cause(), transaction, List.of(), WriteSchedule.NOW, null, WriteRights.ALL,
                 ImportSafeguards.NONE, Set.of(), Map.of(), timeout);
     }
 
@@ -69,27 +73,31 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
     }
 
     public Write scheduled(WriteSchedule newSchedule) {
-        return new Write(origin, kind, transaction, internal, newSchedule, trial, rights, importSafeguards, options, choices,
+        return new Write(origin, kind, intent, transaction, internal, newSchedule, trial, rights, importSafeguards, options,
+                choices,
                 timeout);
     }
 
     public Write tried(@Nullable TrialBeforeWrite newTrial) {
-        return new Write(origin, kind, transaction, internal, schedule, newTrial, rights, importSafeguards, options, choices,
+        return new Write(origin, kind, intent, transaction, internal, schedule, newTrial, rights, importSafeguards, options,
+                choices,
                 timeout);
     }
 
     public Write limitedTo(WriteRights newRights) {
-        return new Write(origin, kind, transaction, internal, schedule, trial, newRights, importSafeguards, options, choices,
+        return new Write(origin, kind, intent, transaction, internal, schedule, trial, newRights, importSafeguards, options,
+                choices,
                 timeout);
     }
 
     public Write withImportSafeguards(ImportSafeguards newSafeguards) {
-        return new Write(origin, kind, transaction, internal, schedule, trial, rights, newSafeguards, options, choices,
+        return new Write(origin, kind, intent, transaction, internal, schedule, trial, rights, newSafeguards, options, choices,
                 timeout);
     }
 
     public Write choosing(Map<WriteRule, WriteRule.Choice> newChoices) {
-        return new Write(origin, kind, transaction, internal, schedule, trial, rights, importSafeguards, options, newChoices,
+        return new Write(origin, kind, intent, transaction, internal, schedule, trial, rights, importSafeguards, options,
+                newChoices,
                 timeout);
     }
 
@@ -109,24 +117,31 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
         Set<Option> more = EnumSet.noneOf(Option.class);
         more.addAll(options);
         more.addAll(added);
-        return new Write(origin, kind, transaction, internal, schedule, trial, rights, importSafeguards, more, choices,
+        return new Write(origin, kind, intent, transaction, internal, schedule, trial, rights, importSafeguards, more, choices,
                 timeout);
     }
 
     Write with(Transaction newTransaction) {
-        return new Write(origin, kind, newTransaction, internal, schedule, trial, rights, importSafeguards, options, choices,
+        return new Write(origin, kind, intent, newTransaction, internal, schedule, trial, rights, importSafeguards, options,
+                choices,
                 timeout);
     }
 
     Write as(WriteKind newKind) {
-        return new Write(origin, newKind, transaction, internal, schedule, trial, rights, importSafeguards, options, choices,
+        return new Write(origin, newKind, intent, transaction, internal, schedule, trial, rights, importSafeguards, options,
+                choices,
                 timeout);
+    }
+
+    Write intending(Cause newIntent) {
+        return new Write(origin, kind, newIntent, transaction, internal, schedule, trial, rights, importSafeguards, options,
+                choices, timeout);
     }
 
     /** @param all may have internal names */
     Write changing(List<Change> all) {
         List<Change> ofProperties = all.stream().filter(it -> RecordKind.isProperty(it.name())).toList();
-        return new Write(origin, kind, transaction.with(ofProperties, transaction.otherwise()),
+        return new Write(origin, kind, intent, transaction.with(ofProperties, transaction.otherwise()),
                 all.stream().filter(it -> !RecordKind.isProperty(it.name())).toList(), schedule, trial, rights,
                 importSafeguards, options, choices, timeout);
     }
@@ -168,6 +183,25 @@ public record Write(Origin origin, WriteKind kind, Transaction transaction, List
         List<Change> changes = changes();
         return internal.isEmpty() && RecordKind.areProperties(changes) ? changes
                 : Stream.concat(changes.stream(), kind.checkedInternal(this)).map(RecordKind::meant).toList();
+    }
+
+    /**
+     * Whether it is a rollback, or an undo after which its applications have all the values that they had before the undone
+     * revision. Such a write is allowed even if it prevents the next start.
+     */
+    boolean returnsToEarlierState(WriteContext context) {
+        Cause operation = intent.operation();
+        if (kind.policy().hasNewValues() || proposalWithoutCause(context) != 0) {
+            return false;
+        }
+        return operation.kind() == Cause.Kind.ROLLBACK || (operation.kind() == Cause.Kind.UNDO
+                && context.isAllThatDiffers(concerned(), operation.number(Cause.Detail.REVISION)));
+    }
+
+    /** The proposal that it approves, if that was made below the feature level that stores causes; otherwise 0. */
+    long proposalWithoutCause(WriteContext context) {
+        long proposal = kind.approvedProposal();
+        return proposal == 0 || context.stored().hasStoredCauseOf(proposal) ? 0 : proposal;
     }
 
     /** Without values. */

@@ -4,12 +4,11 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
-import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.writes.WriteStep.Pipeline;
 
 /** Provides the state against which a write is checked: that of this node, or the result of a linearizable read. */
-record WriteContextReader(RetryingNodeClient nodeClient, SecretEncryption encryption, RuleStages rules, RetryDetector retries,
+record WriteContextReader(RetryingNodeClient nodeClient, WriteValidator validator, RuleStages rules,
         OtherApplicationsCheck applications) {
 
     /** With the state of this node, which may lag behind. */
@@ -27,7 +26,7 @@ record WriteContextReader(RetryingNodeClient nodeClient, SecretEncryption encryp
         Write write = pending.write;
         boolean dependsOnState = dependsOnState(write, local);
         pending.dependsOnState = dependsOnState;
-        boolean isKeyKnown = retries.isKeyKnown(write, local);
+        boolean isKeyKnown = local.firstAttempt(write) != null;
         if (!dependsOnState && !isKeyKnown) {
             return next.run(pending, local);
         } else if (isKeyKnown || write.is(Write.Option.AFTER_READ)) {
@@ -45,7 +44,6 @@ record WriteContextReader(RetryingNodeClient nodeClient, SecretEncryption encryp
     }
 
     private WriteContext contextOf(PublishedState state) {
-        return new WriteContext(state, encryption, nodeClient.node().clocks(),
-                nodeClient.node().knownApplications().buildConstraints().keySet());
+        return new WriteContext(nodeClient.node(), state, validator.encryption(), validator.limits().keysAgeMillis());
     }
 }

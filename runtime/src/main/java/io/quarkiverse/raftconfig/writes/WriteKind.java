@@ -10,7 +10,6 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
-import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -23,10 +22,9 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 /**
  * What a {@link Write} does. Each kind has its own rules, changes, command, result, and way to recognize a retry. Immutable.
  * <p>
- * The steps of the {@link Writer} and the rules call these methods, and don't test the class of a kind.
+ * The steps of a write and the rules call these methods, and don't test the class of a kind.
  */
-public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite, UndoWrite, RestoreWrite, ApprovalWrite,
-        EndProposalWrite, CancelPlanWrite, RetirementWrite {
+public abstract class WriteKind {
     private final WritePolicy policy;
 
     WriteKind(WritePolicy policy) {
@@ -49,7 +47,7 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
         return !listsChanges();
     }
 
-    /** The same write, with the changes that it makes in {@code context}. */
+    /** The same write, with the changes that it makes in {@code context}, and with its intent. */
     abstract Write withChanges(Write write, WriteContext context);
 
     /** Those of {@link Write#internal} that the rules check. */
@@ -78,26 +76,6 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
         return false;
     }
 
-    /** Whether it is a transaction of a client, which {@link RecognizedUndoWrite#recognize} may find to be an undo. */
-    boolean mayBeUndo() {
-        return false;
-    }
-
-    /** Whether the store takes its values from before the last change. They need no trial, and must not lose encryption. */
-    boolean undoesRevision() {
-        return false;
-    }
-
-    /** Whether it is an undo after which all properties have the values that they had before the undone revision. */
-    boolean restoresState(Write write, WriteContext context) {
-        return false;
-    }
-
-    /** Whether it may return to an earlier revision. That is allowed even if it prevents the next start. */
-    boolean mayBeRollback() {
-        return false;
-    }
-
     /** The revision of the proposal that it approves; 0 if there is none. */
     long approvedProposal() {
         return 0;
@@ -110,24 +88,9 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
         return true;
     }
 
-    /** Whether {@link WriteValidator} checks the property {@code name} and its value. */
+    /** Whether the rules check the property {@code name} and its value. */
     boolean validates(String name, NameRules names) {
         return true;
-    }
-
-    /**
-     * {@link WriteRule#CONDITIONS}. By default only a write that plans a change or has a {@link SecretOverwriteGuard} is
-     * checked, because its failure in the log would use up its idempotency key.
-     */
-    void checkConditions(Write write, WriteContext context) {
-        if (!write.schedule().isNow() || SecretOverwriteGuard.guards(write)) {
-            WriteErrors.throwIfRejected(context.preview(write.transaction()), write.transaction());
-        }
-    }
-
-    /** {@link WriteRule#SIZE}: by default the limits of an import. What a write plans comes on top of them. */
-    void checkSizes(Write write, WriteValidator validator) {
-        validator.checkSizesOfImport(write.changes().stream());
     }
 
     // Its command and result.
@@ -138,19 +101,10 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
     }
 
     /** The command that makes the changes, or plans them. */
-    StampedCommand encode(Write write, WriteContext context, CommandEncoder encoder) {
-        return encoder.transaction(write, context);
-    }
-
-    /** The cause of its revision, or of what it proposes. By default the one that its transaction names. */
-    Cause cause(Write write, WriteContext context) {
-        return write.transaction().cause();
-    }
+    abstract StampedCommand encode(Write write, WriteContext context);
 
     /** The command that stores the write as a proposal. It does not depend on the state. */
-    Transaction encodeProposal(Write write) {
-        return CommandEncoder.proposal(write);
-    }
+    abstract Transaction encodeProposal(Write write);
 
     /** The feature level at which all members can read {@link #encodeProposal}. */
     int proposalFeatureLevel() {
@@ -161,12 +115,13 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
     void committed(Write write, SecretEncryption encryption, PublishedState after) {
     }
 
-    /** As {@link OutcomeDecoder#decode}, for a write that has not become a proposal. */
-    CompletedWrite result(Write write, Outcome outcome, WriteContext before, ClientVisibleState after) {
-        Outcome.Applied applied = (Outcome.Applied) outcome;
-        return OutcomeDecoder.ofTransaction(write, applied, before)
-                .cancelling(OutcomeDecoder.cancelledPlans(write, applied, before, after));
-    }
+    /**
+     * The result of a write that has not become a proposal.
+     *
+     * @param before the state against which the write was checked
+     * @param after a state that has the outcome
+     */
+    abstract CompletedWrite result(Write write, Outcome outcome, WriteContext before, ClientVisibleState after);
 
     /** Whether {@link #result} is cheap enough to be computed on the event loop. */
     boolean hasCheapResult(Write write) {
@@ -175,20 +130,16 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
 
     // Its lines in the audit log.
 
-    /** False if the caller of the {@link Writer} writes the audit log itself. */
+    /** False if its caller writes the audit log itself. */
     boolean isAudited() {
         return true;
     }
 
     /** What the write asks for: with names, but without values. */
-    String describe(Write write) {
-        return AuditLog.describeChanges(write);
-    }
+    abstract String describe(Write write);
 
     /** What the write has done; empty if it has changed nothing. */
-    String describe(Write write, Outcome.Applied outcome) {
-        return AuditLog.describeResults(outcome);
-    }
+    abstract String describe(Write write, Outcome.Applied outcome);
 
     // Its retries.
 
@@ -208,7 +159,7 @@ public abstract sealed class WriteKind permits ListedChangesWrite, RollbackWrite
      *
      * @param revision that the idempotency key has made
      */
-    List<? extends StampedCommand> firstCommands(Write write, long revision, WriteContext context, RetryDetector retries) {
+    List<? extends StampedCommand> firstCommands(Write write, long revision, WriteContext context) {
         return List.of();
     }
 

@@ -1,73 +1,73 @@
 package io.quarkiverse.raftconfig.writes;
 
 import java.util.List;
-import java.util.function.Consumer;
 
-/** A check that a write must pass. It never changes the write. {@link WritePolicy} lists the rules of each kind of write. */
-@SuppressWarnings("ImmutableEnumChecker") // The checks have no state, and the lists are unmodifiable.
+/**
+ * A check that a write must pass. It never changes the write. {@link WritePolicy} lists the rules of each kind of write, and
+ * {@code RuleChecks} leads to the code of each.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // The lists are unmodifiable.
 public enum WriteRule {
     /** A begin and an end are in the future. */
-    TIMES(Stage.BEFORE_READ, RuleChecks::checkTimes),
+    TIMES(Stage.BEFORE_READ),
     /** With {@code secret=true}: this node has a key. */
-    KEY(Stage.BEFORE_READ, RuleChecks::requireKey),
+    KEY(Stage.BEFORE_READ),
     /** A file is imported only with {@code If-Match}. */
-    IF_MATCH(Stage.BEFORE_READ, RuleChecks::requireIfMatch),
-    /** A rollback overwrites secrets only with {@code If-Match}. Listed changes get a {@link SecretOverwriteGuard} instead. */
-    IF_MATCH_FOR_SECRETS(Stage.BEFORE_READ, it -> new SecretOverwriteGuard(it.retries()).check(it.write(), it.context())),
+    IF_MATCH(Stage.BEFORE_READ),
+    /** A rollback overwrites secrets only with {@code If-Match}. Listed changes get a {@code SecretOverwriteGuard} instead. */
+    IF_MATCH_FOR_SECRETS(Stage.BEFORE_READ),
     /** New values of {@code names.trial} have a trial, or an administrator gives a reason. */
-    REQUIRED_TRIAL(Stage.BEFORE_READ, it -> new RequiredTrials(it.validator()).check(it.write(), it.context().visible())),
+    REQUIRED_TRIAL(Stage.BEFORE_READ),
     /** A required trial is long enough, and accepts only the objections that the settings allow. */
-    TRIAL_TERMS(Stage.BEFORE_READ, it -> new RequiredTrials(it.validator()).checkTerms(it.write(), it.context().visible(),
-            it.secretReaders().node())),
+    TRIAL_TERMS(Stage.BEFORE_READ),
     /** Only an administrator who gives a reason can leave out the approval that {@code names.approval} requires. */
-    APPROVAL(Stage.BEFORE_READ, RuleChecks::checkApproval),
+    APPROVAL(Stage.BEFORE_READ),
     /** Clients don't write the properties that store plans and proposals. */
-    RESERVED_NAMES(Stage.BEFORE_READ, RuleChecks::refuseReservedNames),
+    RESERVED_NAMES(Stage.BEFORE_READ),
     /** A proposal has an author, and nothing that only its approval can decide. */
-    PROPOSABLE(Stage.BEFORE_READ, it -> RequiredApprovals.checkProposable(it.write())),
+    PROPOSABLE(Stage.BEFORE_READ),
     /** The limits of names, values and whole writes. */
-    SIZE(Stage.BEFORE_READ, it -> it.write().kind().checkSizes(it.write(), it.validator())),
+    SIZE(Stage.BEFORE_READ),
     /** Names are valid and not protected, and values are text without expressions. */
-    NAMES(Stage.BEFORE_READ, it -> it.validator().checkNames(it.write(), it.context())),
+    NAMES(Stage.BEFORE_READ),
     /** As {@link #NAMES}, and values have the types and constraints that the application declares. */
-    TYPES(Stage.BEFORE_READ, it -> it.validator().checkTypes(it.write(), it.context())),
+    TYPES(Stage.BEFORE_READ),
     /** As {@link #TYPES}, a mapping has each name below its prefix, and a flag stays one. */
-    NEW_VALUES(Stage.BEFORE_READ, it -> it.validator().checkNewValues(it.write(), it.context())),
+    NEW_VALUES(Stage.BEFORE_READ),
     /** The caller may write the properties that the write turns out to change. */
-    RIGHTS(Stage.BEFORE_READ, RuleChecks::checkRights),
+    RIGHTS(Stage.BEFORE_READ),
 
     /** Conditions hold now, where the write would otherwise use up its idempotency key or be sent in vain. */
-    CONDITIONS(Stage.AFTER_READ, it -> it.write().kind().checkConditions(it.write(), it.context())),
+    CONDITIONS(Stage.AFTER_READ),
     /** With {@code secret=false}: a member makes it, and it is neither planned nor proposed. */
-    REVEALABLE(Stage.AFTER_READ, RuleChecks::checkRevealable),
+    REVEALABLE(Stage.AFTER_READ),
     /** It overwrites nothing that others have changed since the last import from the source in its {@link ImportSafeguards}. */
-    DRIFT(Stage.AFTER_READ, it -> DriftSearch.check(it.write(), it.context())),
+    DRIFT(Stage.AFTER_READ),
     /** It removes at most as many properties as its {@link ImportSafeguards} allow. */
-    REMOVALS(Stage.AFTER_READ, RuleChecks::checkRemovals),
+    REMOVALS(Stage.AFTER_READ),
     /** No other end is planned before a begin, and this node can read the values that an end restores. */
-    PLANNABLE(Stage.AFTER_READ, RuleChecks::checkPlannable),
+    PLANNABLE(Stage.AFTER_READ),
     /** The application on this node could still start (ADR 0095). */
-    NEXT_START(Stage.AFTER_READ, it -> new NextStartRule(it.validator().values()).check(it.write(), it.context())),
+    NEXT_START(Stage.AFTER_READ),
 
     /** It replaces no override in the deployment of another application, if its {@link ImportSafeguards} demand that. */
-    OVERRIDES(Stage.AFTER_CHECK_RESULTS, it -> DriftSearch.checkOverrides(it.write(), it.checkResults())),
+    OVERRIDES(Stage.AFTER_CHECK_RESULTS),
     /** Another application with a name knows its own names that get new values. */
-    KNOWN_NAMES(Stage.AFTER_CHECK_RESULTS, it -> it.usage().checkKnown(), "unknown", Choice.ACCEPT),
+    KNOWN_NAMES(Stage.AFTER_CHECK_RESULTS, "unknown", Choice.ACCEPT),
     /** With {@code unused=reject}: an application uses each name that gets a new value. */
-    USED_NAMES(Stage.AFTER_CHECK_RESULTS, it -> it.usage().checkUsed(), "unused", Choice.REJECT),
+    USED_NAMES(Stage.AFTER_CHECK_RESULTS, "unused", Choice.REJECT),
     /** The running applications that read a secret have the key with which it is encrypted. */
-    READABLE_SECRETS(Stage.AFTER_CHECK_RESULTS, it -> it.secretReaders().check(it.write(), it.context(), it.checkResults()),
-            "unreadable", Choice.ACCEPT),
+    READABLE_SECRETS(Stage.AFTER_CHECK_RESULTS, "unreadable", Choice.ACCEPT),
     /** With {@code unchecked=reject}: the applications that may read the names have made all their checks. */
-    CHECKED(Stage.AFTER_CHECK_RESULTS, it -> it.usage().requireChecks(), "unchecked", Choice.ACCEPT, Choice.REJECT),
+    CHECKED(Stage.AFTER_CHECK_RESULTS, "unchecked", Choice.ACCEPT, Choice.REJECT),
     /** Running instances can try at least one value. An import needs none: a pipeline asks for a trial of every file. */
-    TRIABLE(Stage.AFTER_CHECK_RESULTS, it -> it.usage().checkTriable());
+    TRIABLE(Stage.AFTER_CHECK_RESULTS);
 
     /** When a rule is checked. Within a stage, the {@link WritePolicy} gives the order. */
     enum Stage {
         /** As soon as the changes are known, with the state of this node unless they were computed from a newer one. */
         BEFORE_READ,
-        /** Unless the write is a retry. The state is the current one if {@link WriteRule#needsCurrentState} asks for it. */
+        /** Unless the write is a retry. The state is the current one if a rule asks for it. */
         AFTER_READ,
         /** With the check results of the other applications. */
         AFTER_CHECK_RESULTS
@@ -80,17 +80,15 @@ public enum WriteRule {
     }
 
     private final Stage stage;
-    private final Consumer<RuleChecks> check;
     private final String parameter;
     private final List<Choice> choices;
 
-    WriteRule(Stage stage, Consumer<RuleChecks> check) {
-        this(stage, check, "");
+    WriteRule(Stage stage) {
+        this(stage, "");
     }
 
-    WriteRule(Stage stage, Consumer<RuleChecks> check, String parameter, Choice... choices) {
+    WriteRule(Stage stage, String parameter, Choice... choices) {
         this.stage = stage;
-        this.check = check;
         this.parameter = parameter;
         this.choices = List.of(choices);
     }
@@ -107,21 +105,5 @@ public enum WriteRule {
 
     Stage stage() {
         return stage;
-    }
-
-    /** Throws if the write of {@code checks} violates this rule. */
-    void check(RuleChecks checks) {
-        check.accept(checks);
-    }
-
-    /** Whether a state that lags behind is not good enough to check {@code write}. */
-    boolean needsCurrentState(Write write, WriteValidator validator) {
-        return switch (this) {
-            case CONDITIONS -> SecretOverwriteGuard.guards(write);
-            case REVEALABLE -> write.is(Write.Option.NOT_SECRET);
-            case PLANNABLE -> !write.schedule().isNow();
-            case NEXT_START -> new NextStartRule(validator.values()).mayReject(write);
-            default -> false;
-        };
     }
 }

@@ -100,7 +100,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
 
     /** {@link WriteRule#NEW_VALUES}. */
     void checkNewValues(Write write, WriteContext context) {
-        boolean mayBeNew = write.kind().policy().hasNewValues() && !RecognizedUndoWrite.isUndo(write, context);
+        boolean mayBeNew = write.kind().policy().hasNewValues();
         check(write, context, (name, value) -> mayBeNew && !isStoredOrPlanned(name, value, context.visible())
                 ? problemsOfNewValue(name, value)
                 : values.problems(name, value), IMPORT_VIOLATIONS_MAX);

@@ -42,7 +42,6 @@ public final class Writer {
     private final WriteValidator validator;
     private final WriteContextReader reader;
     private final RetryDetector retries;
-    private final CommandEncoder encoder;
     private final OtherApplicationsCheck applications;
     private final TrialRunner trials;
     private final FollowerWriteRecheck recheck;
@@ -51,16 +50,15 @@ public final class Writer {
     public Writer(RetryingNodeClient nodeClient, WriteValidator validator) {
         this.nodeClient = nodeClient;
         this.validator = validator;
-        this.retries = new RetryDetector(nodeClient, validator.limits().keysAgeMillis());
-        RuleStages rules = new RuleStages(validator, new SecretReaders(nodeClient.node(), validator), retries);
-        this.encoder = new CommandEncoder(nodeClient.node(), validator.encryption());
+        this.retries = new RetryDetector(nodeClient);
+        RuleStages rules = new RuleStages(validator);
         SecretWrites secrets = new SecretWrites(nodeClient, validator.encryption());
         this.applications = new OtherApplicationsCheck(nodeClient, validator, rules);
-        this.reader = new WriteContextReader(nodeClient, validator.encryption(), rules, retries, applications);
+        this.reader = new WriteContextReader(nodeClient, validator, rules, applications);
         this.trials = new TrialRunner(nodeClient, validator, secrets);
         this.recheck = new FollowerWriteRecheck(nodeClient, validator, rules, reader, applications);
-        DryRunner dryRuns = new DryRunner(nodeClient, validator, encoder);
-        CommandSender sender = new CommandSender(nodeClient, encoder, secrets, reader, retries, this::start);
+        DryRunner dryRuns = new DryRunner(nodeClient, validator);
+        CommandSender sender = new CommandSender(nodeClient, secrets, reader, retries, this::start);
         BackupRestorer backups = new BackupRestorer(nodeClient, validator);
         ProposalWriter proposals = new ProposalWriter(nodeClient, dryRuns, sender);
 
@@ -92,8 +90,9 @@ public final class Writer {
      */
     public Uni<CompletedWrite> write(Write write, Supplier<Executor> answers) {
         return Uni.createFrom().deferred(() -> {
-            PendingWrite pending = new PendingWrite(retries.withScopedKey(encoder.withSupportedCondition(write)), nodeClient);
-            Uni<CompletedWrite> result = AuditLog
+            PendingWrite pending = new PendingWrite(
+                    retries.withScopedKey(CommandEncoder.withSupportedCondition(write, nodeClient.node())), nodeClient);
+            Uni<CompletedWrite> result = WriteAudit
                     .of(pending, Uni.createFrom().completionStage(() -> start(pending)).plug(ResultDelivery.on(answers.get())))
                     .map(completed -> completed.with(pending.checkResults, pending.startProblems))
                     .onFailure().transform(failure -> SecretOverwriteGuard.explained(failure, pending.write));

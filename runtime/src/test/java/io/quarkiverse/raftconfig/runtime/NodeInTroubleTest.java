@@ -52,6 +52,13 @@ class NodeInTroubleTest {
     }
 
     @Test
+    void soDoesOneThatHasLostOnlyTheImageOfItsLog() throws IOException {
+        Files.delete(nodes.directory("a").resolve("image"));
+
+        await().atMost(ONE_MINUTE).until(() -> DegradedStatus.DATA_DELETED.reason().equals(nodes.status("a").degraded()));
+    }
+
+    @Test
     void noWriteIsAcknowledgedAfterTheDirectoryIsDeleted() throws IOException {
         deleteDirectory();
 

@@ -58,7 +58,7 @@ class LargestImportTest {
     private Transaction encrypted(Transaction file) {
         Duration timeout = Duration.ofMinutes(1);
         return secrets.encrypted(file, Write.of(Write.Origin.HTTP, ImportWrite.KIND, file, timeout),
-                new WriteContext(node.state(), encryption, node.clocks(), List.of()),
+                new WriteContext(node, node.state(), encryption, 0),
                 Deadline.after(timeout, node)).join();
     }
 

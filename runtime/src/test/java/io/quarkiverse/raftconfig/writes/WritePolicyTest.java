@@ -54,8 +54,9 @@ class WritePolicyTest {
     @Test
     void theKindsWithoutAColumnHaveNoRules() {
         // Both kinds of undo have one column.
-        assertThat(RecognizedUndoWrite.KIND.policy()).isEqualTo(WritePolicy.UNDO);
-        assertThat(kinds(WriteKind.class)).hasSize(COLUMNS.size() + 1 + WITHOUT_COLUMN.size());
+        assertThat(UndoByTransaction.KIND.policy()).isEqualTo(WritePolicy.UNDO);
+        assertThat(Stream.concat(COLUMNS.stream().map(Column::policy), WITHOUT_COLUMN.stream()))
+                .containsOnly(WritePolicy.values());
         assertThat(WITHOUT_COLUMN).allSatisfy(policy -> assertThat(policy.rulesFor(Write.Origin.HTTP)).isEmpty());
     }
 
@@ -73,9 +74,5 @@ class WritePolicyTest {
                 .filteredOn(policy -> policy.rulesFor(Write.Origin.HTTP).stream()
                         .anyMatch(it -> it.stage() == WriteRule.Stage.AFTER_CHECK_RESULTS))
                 .isNotEmpty().allSatisfy(policy -> assertThat(policy.topic()).isNotNull());
-    }
-
-    private static Stream<Class<?>> kinds(Class<?> type) {
-        return type.isSealed() ? Stream.of(type.getPermittedSubclasses()).flatMap(WritePolicyTest::kinds) : Stream.of(type);
     }
 }

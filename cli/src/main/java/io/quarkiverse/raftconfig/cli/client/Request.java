@@ -92,6 +92,12 @@ public final class Request {
         return this;
     }
 
+    /** Adds a preference, which a store of an earlier version ignores. */
+    public Request prefer(String preference) {
+        headers.merge("Prefer", preference, (earlier, added) -> earlier + ", " + added);
+        return this;
+    }
+
     public Request ifMatch(String revision) {
         return header("If-Match", '"' + revision + '"');
     }

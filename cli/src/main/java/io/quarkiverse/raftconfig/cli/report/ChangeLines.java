@@ -49,6 +49,9 @@ public final class ChangeLines {
         if (change.has("revealed")) {
             notes.add(REVEALED);
         }
+        if (change.has("oldStaysReadable")) {
+            notes.add("the old value stays readable in the history");
+        }
         // An overridden value has no effect.
         boolean isOverridden = change.has("shadowedBy") && !change.has("inactiveProfile");
         if (change.has("effect") && !isOverridden) {

@@ -65,6 +65,7 @@ public record Remedies(Set<String> options, String body) {
             remedy("no-such-token", "raft-config token list --app {application} lists its tokens."),
             // Imports
             remedy("partly-importable", "To import the other properties, add --skip=refused."),
+            remedy("shared-value-kept", "To give it a value of its own, use raft-config set."),
             remedy("too-many-removals", "If that is intended, add --max-removals={count}."),
             remedy("drift", "To leave these properties alone, add --drift=keep.", "To overwrite them, add --drift=overwrite."),
             remedy("profile-required", "Add --profile={profiles}, or --profile=prod if you want the values for prod."),

@@ -65,13 +65,19 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
             Json response = OwnNames.shorten(stored, application);
             List<Json> rest = new ArrayList<>(skipped(response));
             response.list("drift").forEach(it -> rest.add(leftOut(it.text("name"), ChangeLines.reasonOfDrift(it))));
-            response.texts("missingSecrets").forEach(it -> rest.add(leftOut(it, "is a secret that the store lacks")));
+            Set<String> listed = rest.stream().map(it -> it.text("name")).collect(Collectors.toSet());
+            response.texts("missingSecrets").stream().filter(it -> !listed.contains(it))
+                    .forEach(it -> rest.add(leftOut(it, "is a secret that the store lacks")));
             for (String variable : response.texts("unresolvedVariables")) {
                 rest.add(leftOut(variable, "matches no declared property, so the application may not find it in the store"));
             }
             // The response does not list these.
             rest.add(leftOut("Any values", "for other profiles, such as %dev. and %test., are not imported"));
             report.warnByReason("Keep these in the file", rest, WriteReport::subject, "reason", remedies);
+            report.add("To store the values of the file anyway",
+                    response.list("drift").stream().filter(it -> !it.text("kind").equals("OVERRIDDEN")).limit(1).toList(),
+                    it -> "  raft-config apply FILE --mode merge --skip refused --drift overwrite"
+                            + Shell.option("--store", store) + Shell.option("--app", application));
         }
         return report.lines();
     }

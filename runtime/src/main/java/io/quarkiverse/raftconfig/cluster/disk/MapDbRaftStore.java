@@ -311,6 +311,11 @@ public final class MapDbRaftStore implements RaftStore {
     @Override
     public void requirePresent() throws IOException {
         volume.requirePresent();
+        disk.open(VolumeImage.FILE).close();
+        Position snapshot = superblock.snapshot().last();
+        if (snapshot.index() > 0) {
+            disk.open(SnapshotFiles.name(snapshot)).close();
+        }
     }
 
     @Override

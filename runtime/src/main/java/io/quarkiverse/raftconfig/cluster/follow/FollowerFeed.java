@@ -8,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.DeltaEncoder;
 import io.quarkiverse.raftconfig.properties.state.History;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -147,6 +148,8 @@ final class FollowerFeed {
             resumePoint = resume.known();
             readsSkips = resume.readsCauses();
             readsIntervals = resume.readsIntervals();
+            // The same version of the frame says that the follower skips unknown details.
+            encoder.limitDetails(readsIntervals ? Integer.MAX_VALUE : Cause.FIRST_DETAILS);
             if (resume.skipsAhead()) {
                 encoder.mergeNextStep();
             }

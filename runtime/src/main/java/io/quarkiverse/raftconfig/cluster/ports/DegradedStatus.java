@@ -12,9 +12,8 @@ public record DegradedStatus(Cause cause, String reason) {
                     + "again, run the same version on all nodes");
 
     public static final DegradedStatus OUT_OF_MEMORY = new DegradedStatus(Cause.FAILURE, "the process has run out of memory");
-    public static final DegradedStatus DATA_DELETED = new DegradedStatus(Cause.FAILURE,
-            "its data directory was deleted. If no other member has the data, save it before the restart: "
-                    + "raft-config backup --local FILE");
+    public static final DegradedStatus DATA_DELETED = new DegradedStatus(Cause.DELETED,
+            "its data directory, or a file in it, was deleted. Only this process still has its values");
 
     /** What an operator can do depends on it. */
     public enum Cause {
@@ -24,6 +23,8 @@ public record DegradedStatus(Cause cause, String reason) {
         OTHER_STATE,
         /** A later version has written what this one can't read. */
         LATER_VERSION,
+        /** A restart would lose the data of this node. */
+        DELETED,
         /** It lasts until a restart. */
         FAILURE
     }

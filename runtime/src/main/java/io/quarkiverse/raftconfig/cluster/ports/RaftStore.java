@@ -97,7 +97,8 @@ public interface RaftStore extends AutoCloseable {
     }
 
     /**
-     * Checks that nobody has deleted the store. {@link #persist} checks that too. From any thread.
+     * Checks that nobody has deleted a file of the store. {@link #persist} checks the file that it writes. From any thread, but
+     * it may fail by mistake while a snapshot is being replaced.
      *
      * @throws java.nio.file.NoSuchFileException if a start would not find the store
      */

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The operation that has made a revision (ADR 0126). The node that takes a write sets it, so no comment can imitate it.
  * <p>
  * The bytes have the position of a {@link Kind} and of a {@link Detail} in its enum. So add new constants only at the end.
+ * A reader skips a detail that it does not know, but rejects an unknown kind.
  *
  * @param details in the order of their constants
  * @param of what a proposal proposes, what an approval makes, or the import that has stored a plan; otherwise null. It has no
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public record Cause(Kind kind, Map<Detail, String> details, @Nullable Cause of) {
 
     public static final Cause CHANGE = of(Kind.CHANGE);
+    /** The nodes of feature level 9 that were released first know so many details, and reject a cause with any other. */
+    public static final int FIRST_DETAILS = 9;
 
     public enum Kind {
         /** Any write that has no other kind. */
@@ -143,10 +146,17 @@ public record Cause(Kind kind, Map<Detail, String> details, @Nullable Cause of) 
         return kind == Kind.PLAN_BEGIN || kind == Kind.PLAN_END || kind == Kind.PLAN_DROP || kind == Kind.PLAN_SHORTENING;
     }
 
-    @SuppressWarnings("EnumOrdinal") // CausesTest checks that the positions stay.
     void writeTo(StateWriter out) {
-        out.u8(kind.ordinal()).all(details.entrySet(), (to, it) -> to.u8(it.getKey().ordinal()).string(it.getValue()))
-                .optional(of, (to, inner) -> inner.writeTo(to));
+        writeTo(out, Integer.MAX_VALUE);
+    }
+
+    /** @param detailCount how many of the first {@link Detail}s may be written */
+    @SuppressWarnings("EnumOrdinal") // CausesTest checks that the positions stay.
+    void writeTo(StateWriter out, int detailCount) {
+        out.u8(kind.ordinal())
+                .all(details.entrySet().stream().filter(it -> it.getKey().ordinal() < detailCount).toList(),
+                        (to, it) -> to.u8(it.getKey().ordinal()).string(it.getValue()))
+                .optional(of, (to, inner) -> inner.writeTo(to, detailCount));
     }
 
     static Cause readFrom(StateReader in) {
@@ -154,10 +164,15 @@ public record Cause(Kind kind, Map<Detail, String> details, @Nullable Cause of) 
     }
 
     private static Cause read(StateReader in, boolean mayHaveInner) {
-        Kind kind = constant(Kind.values(), in);
+        int kind = in.u8();
+        if (kind >= Kind.values().length) {
+            throw new MalformedStateException("no such kind of a cause: " + kind);
+        }
         Map<Detail, String> details = new EnumMap<>(Detail.class);
         for (int left = in.count(); left > 0; left--) {
-            if (details.put(constant(Detail.values(), in), in.string()) != null) {
+            int code = in.u8();
+            String text = in.string();
+            if (code < Detail.values().length && details.put(Detail.values()[code], text) != null) {
                 throw new MalformedStateException("a cause has a detail twice");
             }
         }
@@ -166,18 +181,10 @@ public record Cause(Kind kind, Map<Detail, String> details, @Nullable Cause of) 
             throw new MalformedStateException("a cause has more than one cause inside it");
         }
         try {
-            return new Cause(kind, details, hasInner ? read(in, false) : null);
+            return new Cause(Kind.values()[kind], details, hasInner ? read(in, false) : null);
         } catch (IllegalArgumentException e) {
             throw new MalformedStateException("not a cause", e);
         }
-    }
-
-    private static <T> T constant(T[] all, StateReader in) {
-        int code = in.u8();
-        if (code >= all.length) {
-            throw new MalformedStateException("no such kind or detail of a cause: " + code);
-        }
-        return all[code];
     }
 
     /** Without the details, because a reason is a part of a comment, which may be secret. */

@@ -43,6 +43,7 @@ public final class DeltaEncoder {
 
     private final int version;
     private final boolean sendsCauses;
+    private int detailCount = Integer.MAX_VALUE;
     /** Whether the follower has all causes that {@link #base} needs up to {@link #revision}. */
     private boolean hasCauses;
     /** The follower has this state, or had it at {@link #revision}. Null if it has none. */
@@ -72,13 +73,19 @@ public final class DeltaEncoder {
         this.sendsCauses = sendsCauses;
     }
 
-    /** The bytes to put in front of a whole step without causes, so that it has those of {@code state}. Empty for none. */
-    public static byte[] causesOf(PublishedState state) {
-        return state.hasStoredCauses() ? StateWriter.toBytes(causes(state.neededCauses(), true)) : new byte[0];
+    /** For a follower that rejects a cause unless its details are among the first {@code count}. */
+    public void limitDetails(int count) {
+        detailCount = count;
     }
 
-    private static Consumer<StateWriter> causes(StoredCauses causes, boolean areAll) {
-        return out -> causes.writeTo(out.u8(CAUSES_FIRST).flag(areAll));
+    /** The bytes to put in front of a whole step without causes, so that it has those of {@code state}. Empty for none. */
+    public static byte[] causesOf(PublishedState state) {
+        return state.hasStoredCauses() ? StateWriter.toBytes(causes(state.neededCauses(), true, Integer.MAX_VALUE))
+                : new byte[0];
+    }
+
+    private static Consumer<StateWriter> causes(StoredCauses causes, boolean areAll, int detailCount) {
+        return out -> causes.writeTo(out.u8(CAUSES_FIRST).flag(areAll), detailCount);
     }
 
     /**
@@ -152,7 +159,7 @@ public final class DeltaEncoder {
         if (hasCauses) {
             // An empty step skips the revisions of other applications, whose causes the follower must not get.
             Set<Long> added = kind == EMPTY ? Set.of() : Set.of(revision);
-            head = causes(needsAll ? newest.neededCauses() : newest.causes.among(added), needsAll).andThen(head);
+            head = causes(needsAll ? newest.neededCauses() : newest.causes.among(added), needsAll, detailCount).andThen(head);
         }
         pieces = Stream.concat(Stream.of(head), content).iterator();
         mergesNextStep = false;

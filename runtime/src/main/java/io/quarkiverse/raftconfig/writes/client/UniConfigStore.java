@@ -99,7 +99,7 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
 
     private Uni<Outcome.Applied> write(Transaction transaction, WriteOptions options) {
         Uni<CompletedWrite> made = client.by(options)
-                .flatMap(by -> send(write(ChangeWrite.KIND, transaction.named(by), options)
+                .flatMap(by -> send(write(ChangeWrite.KIND, transaction.named(by), options).with(Write.Option.UNSTATED_INTENT)
                         .scheduled(WriteSchedule.of(options.at(), options.until()))
                         .tried(trial != null ? trial : TrialBeforeWrite.of(options))));
         return awaitingBeans(made.map(completed -> clear(completed.applied())), Outcome.Applied::revision, options);

@@ -313,6 +313,24 @@ class CausesTest {
     }
 
     @Test
+    void aReaderSkipsAnUnknownDetail() {
+        byte[] later = StateWriter.toBytes(out -> out.u8(1).all(List.of(entry(1, "a.yaml"), entry(200, "new")),
+                (to, detail) -> to.u8(detail.getKey()).string(detail.getValue())).flag(false));
+
+        assertThat(StateReader.read("cause", later, Cause::readFrom))
+                .isEqualTo(Cause.of(Kind.IMPORT).with(Detail.SOURCE, "a.yaml"));
+    }
+
+    @Test
+    void aFollowerThatRejectsUnknownDetailsGetsOnlyThoseThatItKnows() {
+        byte[] sent = StateWriter.toBytes(out -> IMPORT.proposed().writeTo(out, 2));
+
+        assertThat(StateReader.read("cause", sent, Cause::readFrom))
+                .isEqualTo(Cause.of(Kind.IMPORT).with(Detail.SOURCE, "a.yaml").proposed());
+        assertThat(Detail.values()[Cause.FIRST_DETAILS - 1]).isEqualTo(Detail.ACCEPTED);
+    }
+
+    @Test
     void theCodesOfKindsAndDetailsStay() {
         assertThat(Kind.values()).startsWith(Kind.CHANGE, Kind.IMPORT, Kind.ROLLBACK, Kind.UNDO, Kind.RETIREMENT, Kind.PROPOSAL,
                 Kind.APPROVAL, Kind.REJECTION, Kind.WITHDRAWAL, Kind.PLAN_BEGIN, Kind.PLAN_END, Kind.PLAN_DROP,
@@ -337,7 +355,7 @@ class CausesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "4402000000", "44017f0000", "440100017f0000", "440102010001" + "78" + "00",
+    @ValueSource(strings = { "4402000000", "44017f0000", "440102010001" + "78" + "00",
             "44010202" + "000133" + "000133" + "00", "4401060001060001000000", "4401000000" + "4401000000" })
     void aMalformedCauseIsRejected(String head) {
         byte[] bytes = HexFormat.of().parseHex(head + hex(CommandCodec.encode(byAnn(put("a", "1")))));

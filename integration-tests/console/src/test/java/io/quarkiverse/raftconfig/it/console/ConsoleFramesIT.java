@@ -227,7 +227,7 @@ class ConsoleFramesIT {
         assertThat(tina.line("currency")).containsText(Pattern.compile("CHF\\s+shared"));
         assertThat(tina.line("banner")).containsText(Pattern.compile("Welcome\\s+from application.properties"));
         assertThat(tina.line("zone")).containsText(Pattern.compile("UTC\\s+from the default"));
-        assertThat(tina.line("thanks")).containsText(Pattern.compile("hidden\\s+from an environment variable"));
+        assertThat(tina.line("thanks")).containsText(Pattern.compile("\\(value not shown\\)\\s+from an environment variable"));
         assertThat(tina.line("gift-wrapp")).containsText("typo?");
         tina.line("banner").click();
         tina.sees("orders uses Welcome");

@@ -64,8 +64,40 @@ class ConsoleHistoryIT {
         // then one revision has taken back both
         assertThat(alice.value()).hasValue("blue");
         alice.go("History");
-        assertThat(newest(alice)).containsText("Undo of revision");
+        assertThat(newest(alice).getByText("Undo of revision")).hasCount(1);
         assertThat(newest(alice)).containsText("relay.password");
+    }
+
+    @Test
+    void aValueThatIsChangedBackIsNoUndoAndTheSameValueIsNoChange() {
+        // given a value that was written twice, and then changed
+        CONSOLE.nodes().put("alice", "lamp.state", "off");
+        CONSOLE.nodes().put("alice", "lamp.state", "off");
+        CONSOLE.nodes().put("alice", "lamp.state", "on");
+        Visitor alice = CONSOLE.visitor("alice").open("#/properties/lamp.state");
+
+        // when
+        assertThat(alice.value()).hasValue("on");
+        alice.value().fill("off");
+        alice.button("Save").click();
+
+        // then
+        Locator past = alice.page().locator(".past > li");
+        assertThat(past).hasCount(4);
+        assertThat(past.first()).not().containsText("Undo of revision");
+        assertThat(past.nth(2)).containsText("written again, unchanged");
+        assertThat(past.nth(2)).not().containsText("→");
+    }
+
+    @Test
+    void theListHasHeadingsAndAnErrorStandsAtItsField() {
+        Visitor alice = CONSOLE.visitor("alice").open("#/properties/shop.discount-percent");
+        assertThat(alice.page().locator(".list .columns span")).hasText(new String[] { "Name", "Value", "Comes from" });
+
+        alice.value().fill("many");
+
+        assertThat(alice.find(".field", "Value").getByRole(AriaRole.ALERT)).containsText("whole number");
+        assertThat(alice.value()).hasAttribute("aria-invalid", "true");
     }
 
     @Test

@@ -272,7 +272,7 @@ class ConsolePropertiesIT {
         alice.button("Save").click();
         alice.sees("Saved as revision");
         alice.go("History");
-        alice.sees("hidden");
+        alice.sees("(value not shown)");
         assertThat(alice.page().content()).doesNotContain("very secret", "more secret", "two lines");
         alice.doesNotSee("secret");
     }

@@ -124,12 +124,15 @@ class ConsoleTeamIT {
 
         // when
         alice.value().fill("Main Street");
-        alice.page().getByLabel("Make readable").check();
-        alice.sees("Earlier values stay hidden.");
-        alice.button("Save").click();
-        alice.sees("bank.branch: saved");
+        alice.page().getByLabel("Stop keeping this property secret").check();
+        assertThat(alice.page().locator(".editor ins")).hasText("Main Street");
+        alice.value().press("Enter");
 
-        // then
+        // then she is asked first
+        assertThat(alice.dialog()).containsText("Everybody who may read the property will see this value");
+        Assertions.assertThat(STORE.request("alice", "GET", "revisions").toString()).doesNotContain("Main Street");
+        alice.dialogButton("Save 1 change").click();
+        alice.sees("bank.branch: saved");
         Assertions.assertThat(STORE.request("alice", "GET", "revisions").toString()).contains("Main Street")
                 .doesNotContain("Psst");
     }

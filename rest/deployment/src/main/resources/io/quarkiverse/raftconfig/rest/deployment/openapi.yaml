@@ -921,7 +921,9 @@ paths:
       summary: Change properties depending on a comparison
       description: >-
         If all conditions in `compare` hold, the changes in `success` are made, otherwise those in `failure`; as one revision, or none
-        of them. Both cases return 200.
+        of them. Both cases return 200. A transaction that compares its properties, and restores what their last revision has
+        changed, counts as the undo of that revision, unless it has the header `Prefer: intent=change`. The same holds for a `PATCH`
+        with `If-Match`.
       parameters:
         - $ref: '#/components/parameters/RaftConfigOfApplication'
         - $ref: '#/components/parameters/RaftConfigSecret'
@@ -1036,7 +1038,9 @@ paths:
         file replaces the whole list. Secrets that are missing from the file, or have no value or an empty one there, are kept. A
         file is rejected if it is not configuration, such as an error response, or if it has no value that can be imported, unless it
         is `{}`. The encoding is that of the byte order mark, else that of `Content-Type`, else UTF-8. If `Accept` has only
-        `text/plain`, the response is plain text, also if the file is rejected.
+        `text/plain`, the response is plain text, also if the file is rejected. With `source`, the header `Prefer` can say more.
+        With `exported=42`, the file is an edited export of that revision, so earlier changes are no drift. With `intent=add`, names
+        for which the application gets a shared value are rejected, and removals by an undo or a rollback are no drift.
       parameters:
         - name: mode
           in: query
@@ -4461,6 +4465,7 @@ components:
         | `list-in-one-value` | | The file has one element of a list that is stored as one value. |
         | `secret-in-changed-list` | | The file changes a list, and has no value for this secret in it. |
         | `list-not-importable` | | Another property of its list is skipped. |
+        | `shared-value-kept` | | The application gets a shared value from the store, and the import only adds. |
         | `list-drifted` | | Somebody else has changed its list. |
         | `belongs-to-skipped` | `name` | It belongs together with `name`, which is missing or skipped. |
         | `replaces-skipped` | `name` | It would take the place of `name`, which is skipped. |
@@ -4490,7 +4495,8 @@ components:
         file-empty, file-is-flagd, file-looks-like-yaml, file-looks-like-env, file-has-other-object,
         file-not-configuration, file-looks-like-json, file-is-listing,
         file-for-other-profiles, file-for-some-profiles, profile-required, nothing-to-import, outside-prefix, needs-admin,
-        encrypted-by-other-tool, not-a-flag, list-in-one-value, secret-in-changed-list, list-not-importable, list-drifted,
+        encrypted-by-other-tool, not-a-flag, list-in-one-value, secret-in-changed-list, list-not-importable,
+        shared-value-kept, list-drifted,
         belongs-to-skipped, replaces-skipped, kept-for-expression]
     RaftConfigProblem:
       type: object

@@ -196,6 +196,8 @@ public final class StatusReads {
                 "wait until a snapshot of the leader has replaced the state of this node. If the state differs again afterwards, run "
                         + "the same version on all nodes";
             case LATER_VERSION -> "restart this node with the version that the other nodes run. Its data is kept";
+            case DELETED -> "if no other member has the data, save it before you stop this process: raft-config backup --local "
+                    + "FILE. Then start the node with an empty data directory, and restore the backup or add the node again";
             case FAILURE ->
                 "fix the problem in degraded, then restart this process. Its data is kept. If the disk is lost, start the node with "
                         + "an empty data directory, and add it again with POST /members";

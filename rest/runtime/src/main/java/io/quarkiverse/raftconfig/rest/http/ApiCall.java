@@ -1,11 +1,13 @@
 package io.quarkiverse.raftconfig.rest.http;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.UriInfo;
@@ -100,6 +102,12 @@ public final class ApiCall {
     /** The path on this server, encoded. */
     public String path() {
         return uri.getRequestUri().getRawPath();
+    }
+
+    /** Those of the header {@code Prefer} (RFC 7240), in lower case. Earlier versions ignore them, unlike new parameters. */
+    public List<String> preferences() {
+        return Stream.of(Objects.requireNonNullElse(header("Prefer"), "").split(",", -1))
+                .map(it -> it.strip().toLowerCase(Locale.ROOT)).toList();
     }
 
     public byte[] body() {

@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
@@ -121,6 +122,16 @@ record ApplicationFile(@Nullable String application, List<String> profiles, bool
     /** @param name or a prefix, as the file has it */
     String stored(String name) {
         return application == null ? name : ParsedName.withProfile(application, name);
+    }
+
+    /**
+     * Whether the application would get a new own property {@code stored} in place of a shared one, or of a shared list.
+     */
+    boolean hidesSharedValue(String stored, ConfigTable table) {
+        String root = ParsedName.of(ParsedName.of(stored).withoutProfile()).root();
+        return application != null && table.get(stored).isEmpty()
+                && Stream.concat(Stream.of(root), profiles.stream().map(it -> ParsedName.withProfile(it, root)))
+                        .anyMatch(it -> table.get(it).isPresent() || table.after(it + "[", null).findAny().isPresent());
     }
 
     /** As {@link #stored(String)}, for a name that may have a profile in the file. */

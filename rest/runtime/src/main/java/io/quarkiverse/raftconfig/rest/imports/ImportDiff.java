@@ -86,6 +86,10 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
                 CodedReason problem = rights.needAdminFor(change.name()) ? ReasonCode.NEEDS_ADMIN.of()
                         : secrets.isEncrypted(change.name(), value) ? ReasonCode.ENCRYPTED_BY_OTHER_TOOL.of()
                                 : validator.problem(change);
+                if (problem != null && problem.is(ReasonCode.VALUE_HAS_EXPRESSION) && secrets.isSecret(change.name())) {
+                    // The usual advice would put a password into the file.
+                    problem = problem.withMessage("is a secret that the file takes from ${...}, which the store can't resolve");
+                }
                 add(change, problem == null ? obstacle.apply(change) : problem, changes, refused);
             }
         }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -72,9 +73,14 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         Function<Change, @Nullable CodedReason> untried = untried(file, state, validator);
         FlagChecks flags = new FlagChecks(validator, table,
                 name -> options.replaces() && options.covers(name) && !file.values().containsKey(name));
+        Predicate<String> keepsShared = name -> source != null && source.onlyAdds()
+                && options.application().hidesSharedValue(name, table);
         Function<Change, @Nullable CodedReason> obstacle = it -> {
             boolean replacesOther = options.isOfFlags() && flags.storedFlag(it.name()) == null
                     && table.get(it.name()).filter(stored -> !stored.value().isEmpty()).isPresent();
+            if (keepsShared.test(it.name())) {
+                return ReasonCode.SHARED_VALUE_KEPT.of();
+            }
             CodedReason ofFlag = replacesOther ? ReasonCode.NOT_A_FLAG.of() : flags.problem(it);
             return ofFlag != null ? ofFlag : rejected.getOrDefault(it.name(), untried.apply(it));
         };
@@ -89,8 +95,9 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         });
         ImportDiff diff = options.skipsRefused() ? possible.withoutHalves(client, usageAnalyzer) : possible;
         diff.requireValues(file, secrets);
-        List<String> missing = secrets.missing(file.values().keySet().stream().filter(options::covers), diff.changes(),
-                validator);
+        List<String> missing = secrets.missing(
+                file.values().keySet().stream().filter(options::covers).filter(keepsShared.negate()),
+                diff.changes(), validator);
         List<String> keptSecrets = options.keepsSecrets() ? secrets.kept(options::covers, diff.changes()) : List.of();
         if (marks == null) {
             return new ImportDraft(file, table, diff, List.of(), WITHOUT_SOURCE, file.request().comment(), List.of(), overrides,

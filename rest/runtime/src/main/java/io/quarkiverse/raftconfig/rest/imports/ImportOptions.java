@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest.imports;
 
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,7 @@ record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, b
     /** A URL with a user may have a token, which everybody could read in the history. */
     private static final Pattern SOURCE = Pattern.compile("(?!.*://[^/]*@)[!-~]{1,200}");
     private static final Pattern COMMIT = Pattern.compile("[!-~]{1,100}");
+    private static final Pattern EXPORTED = Pattern.compile("exported=([0-9]{1,18})");
     /** Leaves room for the mark of the source, and for the words of an exemption. */
     private static final int COMMENT_LENGTH_MAX = 600;
 
@@ -92,7 +94,9 @@ record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, b
             checks.addViolation("comment", ReasonCode.COMMENT_REQUIRED
                     .of(request.skipsTrial() ? "trial" : "approval", "why the import can't wait"));
         }
-        return new ImportSource(name, commit, prefix);
+        long exportedAt = call.preferences().stream().map(EXPORTED::matcher).filter(Matcher::matches)
+                .mapToLong(it -> Long.parseLong(it.group(1))).findFirst().orElse(0);
+        return new ImportSource(name, commit, prefix, exportedAt, call.preferences().contains("intent=add"));
     }
 
     private static long removalsMax(ApiCall call) {

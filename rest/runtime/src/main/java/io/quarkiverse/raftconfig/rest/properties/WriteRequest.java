@@ -108,25 +108,21 @@ public record WriteRequest(Caller caller, MemoryClaim memory, Await await, Set<W
                 "must be 1 to 255 printable ASCII characters");
         return new WriteRequest(Caller.of(call), call.memory(),
                 supported.contains("await") ? await(call) : Await.NONE,
-                options(call, supported, isDryRun), choices(call, policy),
+                options(call, policy, supported, isDryRun), choices(call, policy),
                 supported.contains("comment") ? checks.comment(call.get("comment")) : null, call.timeout(), trial,
                 supported.contains("at") ? schedule(call, trial) : WriteSchedule.NOW, ifMatch, noneMatch != null,
                 // Different callers can use the same key without a conflict.
                 key == null ? null : StampedCommand.keyOf(Caller.of(call).name(), key));
     }
 
-    /** A preference is a header, which earlier versions ignore (RFC 7240). They would reject an unknown parameter. */
     private static Await await(ApiCall call) {
         if (call.oneOf("await", "applied") != null) {
             return Await.APPLIED;
         }
-        String preferences = call.header("Prefer");
-        boolean isPreferred = preferences != null
-                && Stream.of(preferences.split(",", -1)).anyMatch(it -> it.strip().equalsIgnoreCase("await-beans"));
-        return isPreferred ? Await.BRIEFLY : Await.NONE;
+        return call.preferences().contains("await-beans") ? Await.BRIEFLY : Await.NONE;
     }
 
-    private static Set<Write.Option> options(ApiCall call, Set<String> supported, boolean isDryRun) {
+    private static Set<Write.Option> options(ApiCall call, WritePolicy policy, Set<String> supported, boolean isDryRun) {
         Set<Write.Option> options = isDryRun ? EnumSet.of(Write.Option.DRY_RUN) : EnumSet.noneOf(Write.Option.class);
         if (supported.contains("approval") && call.oneOf("approval", "none") != null) {
             options.add(Write.Option.WITHOUT_APPROVAL);
@@ -137,6 +133,9 @@ public record WriteRequest(Caller caller, MemoryClaim memory, Await await, Set<W
         String secret = supported.contains("secret") ? call.oneOf("secret", "true", "false") : null;
         if (secret != null) {
             options.add(secret.equals("true") ? Write.Option.SECRET : Write.Option.NOT_SECRET);
+        }
+        if (policy == WritePolicy.CHANGE && !call.preferences().contains("intent=change")) {
+            options.add(Write.Option.UNSTATED_INTENT);
         }
         return options;
     }

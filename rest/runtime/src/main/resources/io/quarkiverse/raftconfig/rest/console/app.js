@@ -341,7 +341,8 @@ export class App {
 
     /** @param {import('./changes/drafts.js').Draft[]} reviewed */
     reviewDrafts(reviewed) {
-        const { drafts, properties } = this;
+        const app = this;
+        const { drafts } = app;
         const names = reviewed.map((draft) => draft.name);
         // Others may change the properties, and the user may then drop some of the drafts.
         const left = () => names.flatMap((name) => drafts.all.get(name) ?? []);
@@ -351,7 +352,7 @@ export class App {
             action: t('saveAll', { n: names.length }),
             note: this.frame.warning(reviewed),
             get changes() {
-                return left().map((draft) => changeOf(draft, properties));
+                return left().map((draft) => changeOf(draft, app));
             },
             get conflicts() {
                 return secrecy(left(), drafts) === 'mixed' ? [problem(t('secretsAlone'))] : outdated();

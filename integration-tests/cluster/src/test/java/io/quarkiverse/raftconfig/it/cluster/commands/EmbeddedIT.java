@@ -100,6 +100,12 @@ class EmbeddedIT {
         assertThat(CLUSTER.replicas().get(0).get("/price").body()).isEqualTo("190 EUR");
         run("export exported.properties");
         assertThat(run("apply exported.properties --dry-run --drift overwrite")).contains("no changes");
+        run("set shop.discount-percent 6");
+        run("export edited.properties");
+        Path edited = HOME.resolve("edited.properties");
+        Files.writeString(edited, Files.readString(edited).replace("percent=6", "percent=5"));
+        assertThat(run("apply edited.properties --yes --accept=unused")).contains("\"6\" -> \"5\"")
+                .doesNotContain("Changed by others");
         run("backup store.backup");
         try (Replica alone = new Replica("alone", Ports.free(), DIRECTORY.resolve("alone"), EMBEDDED, LongLimits.JVM,
                 Map.of("QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD", "of-admin"))) {

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.it.cluster.updates;
 
-import java.util.Objects;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -11,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-
 
 /**
  * The application as the released version builds it, from this repository's history. It is built once, and kept in the user's

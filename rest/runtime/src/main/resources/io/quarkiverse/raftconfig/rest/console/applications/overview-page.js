@@ -133,6 +133,10 @@ export class OverviewPage extends Part {
             <h3>${t('applications')}</h3>
             ${listed.length || stopped.length
                 ? html`<ul class="applications">
+                      <li class="columns" aria-hidden="true">
+                          <span>${t('name')}</span><span>${t('column.state')}</span> <span>${t('column.instances')}</span
+                          ><span>${t('column.size')}</span>
+                      </li>
                       ${listed.map((it) => row(it, applications.isCurrent, applications.sizeOf(it.name)))}
                       ${stopped.map((name) => stoppedRow(name, applications.sizeOf(name)))}
                   </ul>`

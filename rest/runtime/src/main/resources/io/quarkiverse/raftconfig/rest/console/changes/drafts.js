@@ -8,7 +8,7 @@ import { ownName } from '../properties/member-uses.js';
 import { SECRET_PARAMETER, secrecy } from '../properties/secret-field.js';
 import { dateTime } from '../widgets/times.js';
 import { missingChecks, sideEffects } from './effects.js';
-import { make } from './writes.js';
+import { AS_CHANGE, make } from './writes.js';
 
 /**
  * @typedef {import('../widgets/change-list.js').Change} Change
@@ -180,7 +180,7 @@ export class Drafts extends Part {
         }
         try {
             const secret = SECRET_PARAMETER[secrecy(drafts, this)];
-            const options = { query: { dryRun: true, secret }, body: transaction(drafts) };
+            const options = { query: { dryRun: true, secret }, headers: AS_CHANGE, body: transaction(drafts) };
             const checked = await this.app.api.ask('POST', 'transactions', options);
             for (const draft of drafts) {
                 const change = checked.changes?.find((/** @type {any} */ it) => it.name === draft.name) ?? {};
@@ -417,10 +417,11 @@ function transaction(drafts) {
 
 /**
  * @param {Draft} draft
- * @param {import('../model/properties.js').Properties} properties
+ * @param {import('../app.js').App} app
  * @returns {Change}
  */
-export function changeOf({ name, value, masked, replaces }, properties) {
+export function changeOf({ name, value, masked, replaces }, { drafts, properties }) {
+    const willReveal = value !== null && drafts.revealed.has(name);
     const { revision, value: old } = properties.get(name);
     const type = value === null ? 'REMOVE' : revision === 0 ? 'NEW' : 'UPDATE';
     return {
@@ -428,7 +429,9 @@ export function changeOf({ name, value, masked, replaces }, properties) {
         type,
         value,
         old,
-        masked,
+        masked: masked && !willReveal,
+        oldMasked: masked,
+        willReveal,
         deployed: properties.without(name),
         replaces: type === 'NEW' ? replaces : undefined,
     };

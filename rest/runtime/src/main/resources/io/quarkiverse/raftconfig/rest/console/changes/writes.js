@@ -15,6 +15,9 @@ import { followTrial } from './trial.js';
  * @property {import('./proposals.js').Proposal} [proposal] if a second person has to approve the changes
  */
 
+/** Without it, the store takes a change back to the earlier values for an undo. */
+export const AS_CHANGE = { Prefer: 'intent=change' };
+
 /**
  * @param {import('../app.js').App} app
  * @param {Write} write
@@ -27,7 +30,7 @@ export async function make(app, write, options = {}, isProposal = false) {
     const proposed = isProposal && !options.skipsApproval;
     try {
         if (!trial && !proposed && !at && !until) {
-            return await app.api.write('POST', 'transactions', { query: parameters(options), body: write });
+            return await app.api.write('POST', 'transactions', { query: parameters(options), headers: AS_CHANGE, body: write });
         }
         return await makeCompared(app, write, options, proposed);
     } catch (failure) {
@@ -59,7 +62,7 @@ function parameters({ trial, skipsTrial, skipsApproval, isSecret }) {
  */
 async function makeCompared(app, { compare, success, comment }, options, proposed) {
     const { trial, at, until } = options;
-    const headers = { 'If-Match': await app.storeETag(), 'Content-Type': 'application/merge-patch+json' };
+    const headers = { ...AS_CHANGE, 'If-Match': await app.storeETag(), 'Content-Type': 'application/merge-patch+json' };
     await app.refresh(compare.map(({ name }) => name));
     if (compare.some(({ name, revision = 0 }) => app.properties.get(name).revision !== revision)) {
         return { succeeded: false, revision: 0 };

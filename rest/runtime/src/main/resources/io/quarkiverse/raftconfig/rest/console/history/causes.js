@@ -65,17 +65,18 @@ export function rollbackComment(toRevision, why) {
 }
 
 /**
- * The comment of a revision, without the words that only repeat the mark of a rollback.
+ * The comment of a revision, without the words that only repeat the mark of a rollback or an undo.
  *
  * @param {{ comment: string | null, cause?: Cause }} made
  */
 export function shownComment({ comment, cause }) {
     const operation = operationOf(cause);
-    if (operation?.kind !== 'rollback' || comment === null) {
+    if ((operation?.kind !== 'rollback' && operation?.kind !== 'undo') || comment === null) {
         return comment;
     }
     // An approval or an exemption may stand in front of these words.
-    const repeated = rollbackComment(operation.revision ?? 0);
+    const { kind, revision = 0 } = operation;
+    const repeated = kind === 'undo' ? `Undo of revision ${revision}` : rollbackComment(revision);
     const rest = comment.split(': ').filter((part) => part !== repeated);
     return rest.join(': ') || null;
 }

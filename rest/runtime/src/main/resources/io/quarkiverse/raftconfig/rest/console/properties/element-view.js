@@ -176,7 +176,7 @@ export class ElementView extends Part {
             <form class="editor parts" @submit=${(/** @type {SubmitEvent} */ event) => this.#save(event)}>
                 <fieldset ?disabled=${!mayWrite}>${keyed(name, this.#group(name))}</fieldset>
                 ${changed.filter((draft) => drafts.isOutdated(draft)).map((draft) => conflict(this.app, draft))}
-                ${isStored && changed.length ? changeList(changed.map((draft) => changeOf(draft, properties))) : nothing}
+                ${isStored && changed.length ? changeList(changed.map((draft) => changeOf(draft, this.app))) : nothing}
                 ${changed.length ? whyField(session.caller.name, changed[0].comment, explain) : nothing}
                 <footer>
                     ${changed.length

@@ -318,24 +318,27 @@ export class PropertiesPage extends Part {
                 element.style.marginTop = `${first * rowPx()}px`;
             }
         };
-        return html`<div
-            class="tree"
-            role="tree"
-            tabindex="0"
-            aria-label=${t('page.properties')}
-            aria-activedescendant=${`line-${this.#active}`}
-            ${ref((element) => (this.#tree = element))}
-            @scroll=${() => this.app.update()}
-            @keydown=${(/** @type {KeyboardEvent} */ event) => this.#pressed(event)}
-        >
-            <div role="none" ${ref(place)}>
-                ${repeat(
-                    lines.slice(first, first + shown),
-                    (row) => row.key,
-                    (row, i) => this.#line(row, first + i),
-                )}
+        return html`<div class="columns" aria-hidden="true">
+                <span>${t('name')}</span><span>${t('value')}</span><span>${t('column.origin')}</span>
             </div>
-        </div>`;
+            <div
+                class="tree"
+                role="tree"
+                tabindex="0"
+                aria-label=${t('page.properties')}
+                aria-activedescendant=${`line-${this.#active}`}
+                ${ref((element) => (this.#tree = element))}
+                @scroll=${() => this.app.update()}
+                @keydown=${(/** @type {KeyboardEvent} */ event) => this.#pressed(event)}
+            >
+                <div role="none" ${ref(place)}>
+                    ${repeat(
+                        lines.slice(first, first + shown),
+                        (row) => row.key,
+                        (row, i) => this.#line(row, first + i),
+                    )}
+                </div>
+            </div>`;
     }
 
     /**
@@ -406,7 +409,9 @@ export class PropertiesPage extends Part {
                 : nothing}
             ${names.some((it) => properties.proposed.has(it)) ? html`<span class="changed">${t('proposed')}</span>` : nothing}
             ${names.some((it) => drafts.all.has(it)) ? html`<span class="changed">${t('notSaved')}</span>` : nothing}
-            <span class=${text.length > SHORT_MAX ? 'text' : 'short text'} translate=${displayed.value === null ? 'yes' : 'no'}
+            <span
+                class=${displayed.masked ? 'masked text' : text.length > SHORT_MAX ? 'text' : 'short text'}
+                translate=${displayed.value === null ? 'yes' : 'no'}
                 >${visible(text)}</span
             >
             ${others.length

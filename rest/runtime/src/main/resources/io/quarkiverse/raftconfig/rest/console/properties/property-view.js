@@ -287,7 +287,7 @@ export class PropertyView extends Part {
     }
 
     /**
-     * What a check answers is below the buttons, which would move otherwise.
+     * An invalid value is explained at its field. What else a check answers is below the buttons, which would move otherwise.
      *
      * @param {import('../model/properties.js').Property} property
      */
@@ -297,12 +297,11 @@ export class PropertyView extends Part {
         const draft = drafts.all.get(name);
         const edit = (/** @type {string} */ text) => this.#edit(name, text);
         const canSave = draft && !draft.isInvalid && !drafts.isOutdated(draft) && this.app.session.canWrite;
-        const isAsking = draft && (draft.needsTrial || this.app.properties.planned.has(name));
+        const isAsking = draft && this.#needsReview(draft);
         const submit = async (/** @type {SubmitEvent} */ event) => {
             event.preventDefault();
             const now = drafts.all.get(name);
-            // What is planned would be cancelled. The user sees that first.
-            const isAsked = now?.needsTrial || this.app.properties.planned.has(name);
+            const isAsked = now && this.#needsReview(now);
             const isSaved = now && !isAsked && (await drafts.save([name], now.comment));
             const left = drafts.all.get(name);
             if (!isSaved && left && (isAsked || left.needsTrial)) {
@@ -311,12 +310,15 @@ export class PropertyView extends Part {
         };
         return html`<form class="editor" @submit=${submit}>
             ${flagControls(this.app, name, edit)}
-            <div class="field"><label for="value">${t('value')}</label> ${keyed(name, valueField(this.app, name, edit))}</div>
+            <div class="field">
+                <label for="value">${t('value')}</label> ${keyed(name, valueField(this.app, name, edit))}
+                ${draft?.isInvalid ? html`<span class="wrong" role="alert">${draft.problem}</span>` : nothing}
+            </div>
             ${secretField(this.app, property)}
             ${!draft && property.value && hasHidden(property.value)
                 ? html`<p class="note">${t('hasHidden')} ${value(property.value)}</p>`
                 : nothing}
-            ${draft ? changeList([changeOf(draft, this.app.properties)]) : nothing}
+            ${draft ? changeList([changeOf(draft, this.app)]) : nothing}
             ${draft?.value === null ? html`<p class="note">${t(this.#afterRemoval(name))}</p>` : nothing}
             ${draft
                 ? whyField(this.app.session.caller.name, draft.comment, (comment) => drafts.explain(name, comment))
@@ -338,10 +340,19 @@ export class PropertyView extends Part {
                     ${t(isAsking ? 'saveAfterTrial' : draft?.needsApproval ? 'propose' : 'save')}
                 </button>
             </footer>
-            ${draft && drafts.isOutdated(draft) ? conflict(this.app, draft) : problem(draft?.problem)}
+            ${draft && drafts.isOutdated(draft) ? conflict(this.app, draft) : problem(draft?.isInvalid ? null : draft?.problem)}
             ${draft ? [effects(this.app, [draft]), approvalNote(this.app, [draft])] : nothing}
             ${draft?.note && !draft.problem ? html`<p class="note" role="status">${draft.note}</p>` : nothing}
         </form>`;
+    }
+
+    /**
+     * The user first sees that a plan would be cancelled, or that a secret would be published.
+     *
+     * @param {import('../changes/drafts.js').Draft} draft
+     */
+    #needsReview({ name, needsTrial }) {
+        return needsTrial || this.app.properties.planned.has(name) || this.app.drafts.revealed.has(name);
     }
 
     /** @param {string} name */

@@ -34,9 +34,8 @@ function revealField(drafts, name) {
     const isRevealed = drafts.revealed.has(name);
     const changed = (/** @type {any} */ event) => drafts.reveal(name, event.target.checked);
     return html`<p class="secrecy">
-            <label><input type="checkbox" .checked=${isRevealed} @change=${changed} /> ${t('reveal')}</label>
-        </p>
-        ${isRevealed ? html`<p class="muted">${t('revealHint')}</p>` : nothing}`;
+        <label><input type="checkbox" .checked=${isRevealed} @change=${changed} /> ${t('reveal')}</label>
+    </p>`;
 }
 
 /** By the result of {@link secrecy}. */

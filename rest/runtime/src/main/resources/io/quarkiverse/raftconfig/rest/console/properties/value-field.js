@@ -58,10 +58,11 @@ export function valueField(app, name, edit, { id = 'value', placeholder = '', is
         translate="no"
         class=${secret ? 'secret' : ''}
         autocomplete="off"
-        placeholder=${property.masked ? t('hidden') : placeholder}
+        placeholder=${property.masked ? t('newSecret') : placeholder}
         rows="1"
         spellcheck="false"
         ?required=${isRequired}
+        aria-invalid=${draft?.isInvalid ?? false}
         .value=${live(asField(text))}
         @input=${input}
         @keydown=${saveByKey}

@@ -16,6 +16,7 @@ import { dateTime } from './times.js';
  * @property {boolean} [masked]
  * @property {boolean} [oldMasked] only the old value is secret
  * @property {boolean} [revealed] the name was secret until this change
+ * @property {boolean} [willReveal] the same for a change that is not saved yet
  * @property {import('../properties/member-uses.js').Other} [deployed] what the application uses if nothing is stored
  * @property {Replaced[]} [replaces] what applications use now in place of a new property; overrides come first
  * @property {import('../model/properties.js').Planned} [planned] the plan that a proposal would cancel, or bring back if it is NEW
@@ -27,7 +28,7 @@ import { dateTime } from './times.js';
  */
 
 /** @type {Record<string, string>} */
-const SIGNS = { NEW: '+', UPDATE: '~', REMOVE: '−' };
+const SIGNS = { NEW: '+', UPDATE: '~', REMOVE: '−', SAME: '=' };
 
 /**
  * What will happen when.
@@ -100,14 +101,21 @@ function sorted(changes) {
  * @param {string} ownPrefix
  */
 function line(change, ownPrefix) {
-    const type = change.replaces ? 'UPDATE' : change.type;
+    const isSame = change.type === 'UPDATE' && !change.planned && change.value !== null && change.value === change.old;
+    // Whether a secret has the same value as before is not known.
+    const type = isSame && !change.masked && !change.oldMasked ? 'SAME' : change.replaces ? 'UPDATE' : change.type;
+    const shown = change.planned
+        ? proposedPlan(change.type, change.planned)
+        : type === 'SAME'
+          ? html`${value(change.value)} <span class="muted">${t('writtenAgain')}</span>`
+          : difference(change);
     return html`<li class=${type.toLowerCase()}>
         <span class="sign" role="img" aria-label=${t(`change.${type}`)}>${SIGNS[type]}</span>
         <a translate="no" href=${addressOf(change.name)}>${withoutPrefix(ownPrefix, change.name)}</a>
-        <span class="difference">${change.planned ? proposedPlan(change.type, change.planned) : difference(change)}</span>
+        <span class="difference">${shown}</span>
         ${change.ends ? html`<span class="muted">${t('planUntil', { until: dateTime(change.ends) })}</span>` : nothing}
         ${change.revealed ? html`<p class="conflict">${t('noLongerSecret')}</p>` : nothing}
-        ${change.replaces?.map(replacedNote)}
+        ${change.willReveal ? html`<p class="conflict">${t('revealHint')}</p>` : nothing} ${change.replaces?.map(replacedNote)}
     </li>`;
 }
 

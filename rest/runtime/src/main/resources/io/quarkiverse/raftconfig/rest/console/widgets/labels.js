@@ -56,7 +56,7 @@ export function links(names, application, ownPrefix = '') {
  */
 export function value(text, masked, mask = 'hidden') {
     if (masked) {
-        return html`<span class="muted">${t(mask)}</span>`;
+        return html`<span class="muted masked">${t(mask)}</span>`;
     }
     return text === ''
         ? html`<span class="muted">${t('empty')}</span>`

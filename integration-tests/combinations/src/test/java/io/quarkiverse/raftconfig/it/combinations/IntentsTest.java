@@ -1,0 +1,155 @@
+package io.quarkiverse.raftconfig.it.combinations;
+
+import static io.quarkiverse.raftconfig.it.combinations.Exchange.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
+
+/** A write does what its caller says that it means. */
+class IntentsTest {
+    private Installation installation = new Installation(Safeguard.DIRECT);
+
+    @Test
+    void aChangeBackIsAnUndoOnlyForAClientThatStatesNoIntent() {
+        send(put("shop.open", false));
+        long opened = revisionOf(put("shop.open", true));
+
+        long closed = revisionOf(transaction("shop.open", opened, "false").header("Prefer", "intent=change"));
+        long guessed = revisionOf(transaction("shop.open", closed, "true"));
+
+        assertThat(causeOf(closed)).isEqualTo("change");
+        assertThat(causeOf(guessed)).isEqualTo("undo");
+    }
+
+    @Test
+    void aChangeBackGetsTheChecksOfNewValues() {
+        // given the first value of a property without which the shop does not start
+        long named = revisionOf(put(Installation.REQUIRED, "Shop"));
+        String removal = "{'compare': [{'name': 'shop.name', 'revision': %d}], 'success': [{'name': 'shop.name', 'value': null}]}"
+                .formatted(named);
+
+        // then only an undo may remove it
+        assertThat(answerTo(posting("transactions", removal).header("Prefer", "intent=change"))).contains("422",
+                "required-to-start");
+        assertThat(answerTo(posting("transactions", removal))).startsWith("200");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void aValueThatWasTakenBackNeedsItsTrial(boolean isRollback) {
+        // given
+        installation = new Installation(Safeguard.TRIED);
+        long good = revisionOf(put("shop.limit", 1).inEmergency());
+        long harmful = revisionOf(put("shop.limit", 666).inEmergency());
+        long back = revisionOf(isRollback ? posting("rollbacks", "{'toRevision': " + good + "}") : undo(harmful));
+
+        // then
+        assertThat(answerTo(put("shop.limit", 666))).contains("trial-required");
+        assertThat(answerTo(transaction("shop.limit", back, "666"))).contains("trial-required");
+        assertThat(answerTo(undo(back))).contains("trial-required");
+    }
+
+    @Test
+    void theValueBeforeAnOrdinaryChangeNeedsNoTrial() {
+        installation = new Installation(Safeguard.TRIED);
+        send(put("shop.limit", 1).inEmergency());
+        send(put("shop.limit", 2).inEmergency());
+
+        assertThat(answerTo(put("shop.limit", 1))).startsWith("200");
+    }
+
+    @Test
+    void anImportThatAddsKeepsWhatTheApplicationGetsFromTheStore() {
+        send(put("bank.password", "of-production"));
+        send(put("%prod.bank.name", "Savings"));
+        send(put("bank.hosts[0]", "a"));
+
+        JsonNode done = send(adding("bank.password=dev\nbank.name=Test\nbank.hosts=b\nbank.fee=1"));
+
+        assertThat(done.get("changes").findValuesAsText("name")).containsExactly("%orders.bank.fee");
+        assertThat(done.get("skipped").findValuesAsText("code")).hasSize(3).containsOnly("shared-value-kept");
+        assertThat(done.has("missingSecrets")).isFalse();
+    }
+
+    @Test
+    void anImportThatWasUndoneCanBeCorrectedButAPipelineDoesNotRepeatIt() {
+        send(undo(revisionOf(adding("bank.fee=100"))));
+
+        assertThat(answerTo(importing("bank.fee=100"))).startsWith("409").contains("drift");
+        assertThat(send(adding("bank.fee=1")).get("changes").findValuesAsText("value")).containsExactly("1");
+    }
+
+    @Test
+    void anImportDoesNotAddWhatSomebodyHasRemoved() {
+        send(adding("bank.fee=1\nbank.name=Test"));
+        send(new Exchange("DELETE", "properties/%orders.bank.fee"));
+
+        assertThat(send(adding("bank.fee=1\nbank.name=Test")).get("drift").findValuesAsText("kind")).containsExactly("REMOVED");
+    }
+
+    @Test
+    void anImportDoesNotAdviseToWriteAPasswordIntoTheFile() {
+        JsonNode done = send(adding("bank.password=${BANK_PASSWORD}\nbank.fee=1"));
+
+        assertThat(done.at("/skipped/0/reason").asText()).contains("is a secret").doesNotContain("write the text");
+    }
+
+    @Test
+    void onlyTheChangesAfterAnExportAreDrift() {
+        send(put("%orders.bank.fee", 1));
+        long exported = revisionOf(put("%orders.bank.name", "Savings"));
+        send(put("%orders.bank.name", "Loans"));
+
+        assertThat(answerTo(importing("bank.fee=2\nbank.name=Savings").header("Prefer", "exported=" + exported)))
+                .startsWith("409").contains("bank.name").doesNotContain("bank.fee");
+        assertThat(answerTo(importing("bank.fee=2\nbank.name=Loans").header("Prefer", "exported=" + exported)))
+                .startsWith("200");
+    }
+
+    /** As {@code raft-config import} sends it. */
+    private static Exchange adding(String file) {
+        return importing(file).query("drift", "keep").query("skip", "refused").query("secrets", "missing").header("Prefer",
+                "intent=add");
+    }
+
+    private static Exchange importing(String file) {
+        return new Exchange("POST", "import").query("application", "orders").query("source", "orders.properties")
+                .header("If-Match", "*").body("text/plain", file);
+    }
+
+    /** @param revision 0 if the property must be absent */
+    private static Exchange transaction(String name, long revision, String value) {
+        return posting("transactions", "{'compare': [{'name': '%s', %s}], 'success': [{'name': '%1$s', 'value': '%s'}]}"
+                .formatted(name, revision == 0 ? "'absent': true" : "'revision': " + revision, value));
+    }
+
+    private static Exchange undo(long revision) {
+        return posting("undos", "{'revision': " + revision + "}");
+    }
+
+    private static Exchange posting(String path, String json) {
+        return new Exchange("POST", path).body("application/json", json.replace('\'', '"'));
+    }
+
+    private JsonNode send(Exchange request) {
+        return installation.json(installation.member(), request);
+    }
+
+    private String answerTo(Exchange request) {
+        return installation.send(installation.member(), request).toString();
+    }
+
+    private long revisionOf(Exchange write) {
+        return send(write).get("revision").longValue();
+    }
+
+    private String causeOf(long revision) {
+        return send(Exchange.get("revisions/" + revision)).at("/cause/kind").asText();
+    }
+}
