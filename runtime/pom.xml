@@ -459,9 +459,9 @@
                             <forkCount>2</forkCount>
                             <reportNameSuffix>other-digits</reportNameSuffix>
                             <includes>
-                                <include>**/disk/DiskFormatTest.java</include>
-                                <include>**/disk/MapDbRaftStoreTest.java</include>
-                                <include>**/disk/OpeningTest.java</include>
+                                <include>**/disk/**/DiskFormatTest.java</include>
+                                <include>**/disk/**/MapDbRaftStoreTest.java</include>
+                                <include>**/disk/**/OpeningTest.java</include>
                                 <include>**/tool/VerifyTest.java</include>
                             </includes>
                         </configuration>

@@ -27,7 +27,8 @@ final class RequestFailureProbeProcessor {
     @BuildStep
     void probe(Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
         if (capabilities.isPresent(Capability.VERTX_HTTP)) {
-            beans.produce(AdditionalBeanBuildItem.unremovableOf("io.quarkiverse.raftconfig.health.RequestFailureProbe"));
+            beans.produce(
+                    AdditionalBeanBuildItem.unremovableOf("io.quarkiverse.raftconfig.runtime.probes.RequestFailureProbe"));
         }
     }
 

@@ -52,14 +52,14 @@ class ArchitectureTest {
     private static final String ROOT = "io.quarkiverse.raftconfig";
 
     /** The JDK, the null annotations, the messages and reasons, and the time limits unless their group comes later. */
-    private static final List<String> EVERYWHERE = List.of("java..", "org.jspecify..", ROOT + ".log", ROOT + ".reason",
+    private static final List<String> EVERYWHERE = List.of("java..", "org.jspecify..", ROOT + ".messages", ROOT + ".reason",
             ROOT + ".cluster");
 
     /** Each group uses only those before it. */
     private static final List<String> GROUPS = List.of("raft", "properties", "cluster", "writes", "runtime");
 
     /** Beside the groups. Users name classes of {@code health} and {@code tool}, so these can't move into one. */
-    private static final List<String> OTHERS = List.of("", "compat", "log", "reason", "health", "tool", "rest");
+    private static final List<String> OTHERS = List.of("", "compat", "messages", "reason", "health", "tool", "rest");
 
     private static final String MICROPROFILE_CONFIG = "org.eclipse.microprofile.config..";
     private static final String SMALLRYE_CONFIG = "io.smallrye.config..";
@@ -102,8 +102,9 @@ class ArchitectureTest {
         arrows.put(".cluster.node",
                 and(node, "cluster.node.host", "cluster.node.snapshot", "cluster.node.membership", "cluster.node.request",
                         "cluster.node.trial", "cluster.follow", "cluster.trial", "cluster.ask", "cluster.ask.model"));
-        arrows.put(".cluster.disk", List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), "org.mapdb..", "kotlin..",
-                "org.jboss.logging.."));
+        List<String> disk = and(List.of("org.jboss.logging.."), "raft", "raft.codec", "cluster.ports");
+        arrows.put(".cluster.disk", disk);
+        arrows.put(".cluster.disk.mapdb", with(and(disk, "cluster.disk"), "org.mapdb..", "kotlin.."));
         arrows.put(".compat", List.of("io.vertx..", "io.netty..", SMALLRYE_CONFIG, "io.smallrye.common.expression..",
                 "io.quarkus.arc", "io.quarkus.arc.runtime"));
         arrows.put(".cluster.wire.tls",
@@ -111,24 +112,29 @@ class ArchitectureTest {
                         ours("properties.secrets"), "io.vertx.core..", "io.netty..",
                         "javax.net.ssl..", "javax.security.auth..", "javax.crypto..", "io.quarkus.tls.runtime.config",
                         "org.jboss.logging.."));
-        arrows.put(".cluster.wire",
-                List.of(ours("cluster.wire.tls"), ours("raft"), ours("raft.codec"), ours("cluster.ports"), ours("compat"),
-                        "io.vertx..",
-                        "io.netty..",
-                        "javax.net.ssl..", "javax.crypto..", "org.jboss.logging.."));
+        List<String> wire = and(
+                List.of("io.vertx..", "io.netty..", "javax.net.ssl..", "javax.crypto..", "org.jboss.logging.."),
+                "cluster.wire.tls", "raft", "raft.codec", "cluster.ports", "compat");
+        arrows.put(".cluster.wire", wire);
+        arrows.put(".cluster.wire.http2", and(wire, "cluster.wire"));
+        arrows.put(".cluster.wire.feed", and(wire, "cluster.wire"));
         arrows.put(".properties.secrets",
                 List.of(ROOT, ours("properties.name"), ours("raft.codec"), ours("properties.state"), "javax.crypto..",
                         "org.jboss.logging.."));
         arrows.put(".cluster.node.call",
                 and(node, "cluster.node", "cluster.node.feed", "cluster.node.trial", "cluster.follow", "cluster.ask",
                         "cluster.ask.model"));
-        arrows.put(".writes",
-                with(and(node, "properties.name", "cluster.node", "cluster.node.call", "cluster.node.feed",
-                        "cluster.node.trial", "properties.secrets", "cluster.follow", "cluster.trial", "cluster.ask",
-                        "cluster.ask.model"),
-                        MUTINY));
+        List<String> writes = with(and(node, "properties.name", "cluster.node", "cluster.node.call", "cluster.node.feed",
+                "cluster.node.trial", "properties.secrets", "cluster.follow", "cluster.trial", "cluster.ask",
+                "cluster.ask.model"), MUTINY);
+        arrows.put(".writes.model", writes);
+        arrows.put(".writes.rules", and(writes, "writes.model"));
+        arrows.put(".writes.kinds", and(writes, "writes.model"));
+        arrows.put(".writes.steps", and(writes, "writes.model", "writes.rules", "writes.kinds"));
+        arrows.put(".writes", and(writes, "writes.model", "writes.rules", "writes.kinds", "writes.steps"));
         arrows.put(".writes.client",
-                with(and(node, "cluster.node", "cluster.node.call", "properties.secrets", "writes"), MUTINY));
+                with(and(node, "cluster.node", "cluster.node.call", "properties.secrets", "writes", "writes.model",
+                        "writes.rules", "writes.kinds", "writes.steps"), MUTINY));
         arrows.put(".runtime.source",
                 List.of(ROOT, ours("properties.name"), ours("properties.state"), ours("cluster.ports"), ours("writes.client"),
                         ours("compat"), SMALLRYE_CONFIG, "io.quarkus.runtime",
@@ -153,7 +159,7 @@ class ArchitectureTest {
                 and(List.of(ROOT, "io.quarkus.arc", "jakarta.enterprise.."), "properties.name", "properties.state",
                         "properties.secrets",
                         "cluster.ports", "cluster.follow", "cluster.trial", "cluster.ask", "cluster.ask.model", "cluster.node",
-                        "writes",
+                        "writes.rules",
                         "runtime.source", "runtime.schema", "runtime.uses"));
         arrows.put(".runtime.platform",
                 List.of(ROOT, ours("properties.name"), ours("runtime.schema"), ours("runtime.source"), ours("runtime.live"),
@@ -171,10 +177,11 @@ class ArchitectureTest {
                 and(List.of(ROOT, SMALLRYE_CONFIG, MICROPROFILE_CONFIG, "io.quarkus.runtime..",
                         "io.quarkus.tls.runtime.config"),
                         "raft", "raft.codec", "properties.name", "properties.state", "cluster.ports", "properties.secrets",
-                        "writes", "cluster.follow", "runtime.source", "cluster.wire", "cluster.wire.tls"));
+                        "writes.rules", "cluster.follow", "runtime.source", "cluster.wire", "cluster.wire.feed",
+                        "cluster.wire.tls"));
         arrows.put(".rest.compat", List.of("io.vertx.core..", "io.vertx.ext.web..", "io.netty.channel..",
                 "org.jboss.resteasy.reactive.server.."));
-        List<String> http = List.of(ROOT, ours("properties.name"), ours("writes.client"), ours("writes"), ours("raft"),
+        List<String> http = List.of(ROOT, ours("properties.name"), ours("writes.."), ours("raft"),
                 ours("properties.state"), MUTINY,
                 "jakarta.ws.rs..",
                 "io.vertx.core..",
@@ -207,27 +214,29 @@ class ArchitectureTest {
                         "rest.spring", "rest.cluster", "rest.webhooks", "rest.compat"),
                         MICROPROFILE_CONFIG, "jakarta.inject..", "jakarta.annotation..",
                         "org.jboss.resteasy.reactive.server.spi"));
-        arrows.put(".health",
-                List.of(ours("cluster.node"), ours("cluster.ports"), ours("raft"), ours("cluster.trial"),
-                        ours("runtime.settings"),
-                        "org.eclipse.microprofile.health..", "io.vertx.core..", "io.vertx.ext.web",
-                        "io.quarkus.vertx.http.runtime.filters",
-                        "io.quarkus.runtime", "jakarta.annotation",
-                        "io.smallrye.health..", MUTINY, "jakarta.json..", "io.quarkus.arc..", "jakarta.inject..",
-                        "jakarta.enterprise.."));
+        arrows.put(".health", and(List.of("org.eclipse.microprofile.health..", "io.smallrye.health..", MUTINY,
+                "jakarta.inject..", "jakarta.enterprise.."), "cluster.node", "cluster.ports", "raft", "runtime.settings"));
+        arrows.put(".runtime.probes",
+                and(List.of("org.eclipse.microprofile.health..", "io.vertx.core..", "io.vertx.ext.web",
+                        "io.quarkus.vertx.http.runtime.filters", "io.quarkus.runtime", "io.smallrye.health..", MUTINY,
+                        "io.quarkus.arc..", "jakarta.."), "cluster.ports", "cluster.trial", "health"));
         arrows.put(".tool",
-                List.of(ours("raft"), ours("raft.codec"), ours("properties.state"), ours("cluster.disk"), ours("cluster.ports"),
+                List.of(ours("raft"), ours("raft.codec"), ours("properties.state"), ours("cluster.disk.."),
+                        ours("cluster.ports"),
                         ours("cluster.wire.tls"), ours("properties.secrets"), ROOT));
-        arrows.put(".log", List.of("org.jboss.logging.."));
+        arrows.put(".messages", List.of("org.jboss.logging.."));
         // The wiring knows the parts and Quarkus, but no bytes, no library of a part, and not the insides of a node.
-        arrows.put(".runtime",
-                and(List.of(ROOT, SMALLRYE_CONFIG, MICROPROFILE_CONFIG, MUTINY, "io.quarkus..", "jakarta..", "io.vertx.core",
+        List<String> wiring = and(
+                List.of(ROOT, SMALLRYE_CONFIG, MICROPROFILE_CONFIG, MUTINY, "io.quarkus..", "jakarta..", "io.vertx.core",
                         "io.micrometer..", "io.opentelemetry..", "org.jboss.logging.."),
-                        "runtime.settings", "properties.name", "raft", "properties.state", "cluster.follow", "cluster.trial",
-                        "cluster.ports", "cluster.node", "cluster.node.feed", "cluster.node.trial",
-                        "cluster.disk", "cluster.wire", "cluster.wire.tls", "properties.secrets", "writes.client", "writes",
-                        "cluster.node.call", "runtime.source", "runtime.schema", "runtime.uses", "runtime.live",
-                        "runtime.answer", "cluster.ask", "cluster.ask.model", "health", "tool"));
+                "runtime.settings", "properties.name", "raft", "properties.state", "cluster.follow", "cluster.trial",
+                "cluster.ports", "cluster.node", "cluster.node.feed", "cluster.node.trial",
+                "cluster.disk..", "cluster.wire..", "properties.secrets", "writes..",
+                "cluster.node.call", "runtime.source", "runtime.schema", "runtime.uses", "runtime.live",
+                "runtime.answer", "cluster.ask", "cluster.ask.model", "health", "tool");
+        arrows.put(".runtime.boot", wiring);
+        arrows.put(".runtime.telemetry", and(wiring, "runtime.boot"));
+        arrows.put(".runtime", and(wiring, "runtime.boot", "runtime.telemetry"));
         return arrows;
     }
 
@@ -304,8 +313,9 @@ class ArchitectureTest {
 
     @Test
     void theWiringIsUsedByNobody() {
-        noClasses().that().resideOutsideOfPackages(ours("runtime"), ours("rest.runtime"))
-                .should().dependOnClassesThat().resideInAnyPackage(ours("runtime"), ours("rest.runtime")).check(MAIN);
+        String[] wiring = { ours("runtime"), ours("runtime.boot"), ours("runtime.telemetry"), ours("rest.runtime") };
+        noClasses().that().resideOutsideOfPackages(wiring).should().dependOnClassesThat().resideInAnyPackage(wiring)
+                .check(MAIN);
     }
 
     @Test
@@ -401,7 +411,7 @@ class ArchitectureTest {
 
     @Test
     void onlyTheDiskKnowsMapDb() {
-        noClasses().that().resideOutsideOfPackage(ours("cluster.disk"))
+        noClasses().that().resideOutsideOfPackage(ours("cluster.disk.mapdb"))
                 .should().dependOnClassesThat().resideInAPackage("org.mapdb..").check(MAIN);
     }
 

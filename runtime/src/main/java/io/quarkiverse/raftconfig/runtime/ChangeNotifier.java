@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
  * Notifies one group of observers of each revision, in order. Like a watch, it reads from the history and queues nothing. If
  * the history no longer has the next revision, or the state was repaired, the observers get one merged event.
  */
-final class ChangeNotifier {
+public final class ChangeNotifier {
     private final BiConsumer<ConfigChanged, Predicate<Annotation>> observers;
     private final ApplicationView view;
     private final BooleanSupplier ended;
@@ -41,7 +41,8 @@ final class ChangeNotifier {
      * @param observers as {@link ObserverGroup#notify}
      * @param ended whether the application is stopping, so that no observer is called any more
      */
-    ChangeNotifier(BiConsumer<ConfigChanged, Predicate<Annotation>> observers, ApplicationView view, StateWithTrial notified,
+    public ChangeNotifier(BiConsumer<ConfigChanged, Predicate<Annotation>> observers, ApplicationView view,
+            StateWithTrial notified,
             Executor workers, BooleanSupplier ended) {
         this.observers = observers;
         this.view = view;
@@ -56,7 +57,7 @@ final class ChangeNotifier {
      *
      * @param state the state that readers of the configuration see now
      */
-    synchronized void update(StateWithTrial state) {
+    public synchronized void update(StateWithTrial state) {
         if (newest.version().isBefore(state.version())) {
             newest = state;
             task.request();

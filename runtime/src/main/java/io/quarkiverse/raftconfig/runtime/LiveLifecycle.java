@@ -12,6 +12,7 @@ import jakarta.interceptor.Interceptor;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
+import io.quarkiverse.raftconfig.runtime.boot.ApplicationReadyPhase;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;

@@ -12,6 +12,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
+import io.quarkiverse.raftconfig.runtime.boot.ConfigReadyPhase;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.smallrye.config.SmallRyeConfig;

@@ -15,7 +15,7 @@ import jakarta.enterprise.inject.spi.ObserverMethod;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ManagedContext;
 

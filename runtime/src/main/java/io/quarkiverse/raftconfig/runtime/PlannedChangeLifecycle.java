@@ -16,9 +16,10 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
+import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
 import io.quarkiverse.raftconfig.writes.DuePlans;
-import io.quarkiverse.raftconfig.writes.Writer;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.steps.Writer;
 import io.quarkus.runtime.StartupEvent;
 
 /** Starts and stops the execution of planned changes with the application. Only the leader executes them. */
@@ -35,7 +36,7 @@ public class PlannedChangeLifecycle {
         RaftConfigHolder.ifMember(member -> start(RaftConfigHolder.running(), member, () -> client.get().writer()));
     }
 
-    static void start(EmbeddedNode node, MemberNode member, Supplier<Writer> writer) {
+    public static void start(EmbeddedNode node, MemberNode member, Supplier<Writer> writer) {
         // Taken from the event about a new leader, because the status changes a moment later.
         AtomicReference<@Nullable Boolean> leads = new AtomicReference<>();
         DuePlans due = new DuePlans(member::state, () -> !node.stopping()

@@ -15,6 +15,8 @@ import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
+import io.quarkiverse.raftconfig.runtime.boot.SourceReadyPhase;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
@@ -31,7 +33,7 @@ public final class RaftConfigHolder {
     private RaftConfigHolder() {
     }
 
-    static synchronized void set(EmbeddedNode node) {
+    public static synchronized void set(EmbeddedNode node) {
         if (running != null) {
             throw new IllegalStateException("a node is already running in this process");
         }
@@ -41,7 +43,7 @@ public final class RaftConfigHolder {
     /**
      * @throws IllegalStateException if no node runs: while an AppCDS archive is created, or after the application has stopped
      */
-    static synchronized EmbeddedNode running() {
+    public static synchronized EmbeddedNode running() {
         if (running == null) {
             throw new IllegalStateException("no node of quarkus-raft-config is running in this process");
         }
@@ -152,7 +154,7 @@ public final class RaftConfigHolder {
     }
 
     /** Stops the node, if one runs, within {@code shutdown.timeout}. Idempotent. */
-    static void stop() {
+    public static void stop() {
         EmbeddedNode node;
         synchronized (RaftConfigHolder.class) {
             node = running;

@@ -24,6 +24,11 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.health.HealthDataSource;
 import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
+import io.quarkiverse.raftconfig.runtime.boot.ApplicationReadyPhase;
+import io.quarkiverse.raftconfig.runtime.boot.ConfigReadyPhase;
+import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
+import io.quarkiverse.raftconfig.runtime.boot.FollowersPort;
+import io.quarkiverse.raftconfig.runtime.boot.QuarkusCallingThread;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
@@ -144,7 +149,7 @@ public class RaftConfigProducers {
     /** The same revision for a whole request: that of the first use. From then on, log lines of the request can show it. */
     @Produces
     @RequestScoped
-    ConfigSnapshot snapshot() {
+    public ConfigSnapshot snapshot() {
         ConfigSnapshot snapshot = RaftConfigHolder.running().decryptedState().table();
         MDC.put(LOGGED_REVISION, String.valueOf(snapshot.revision()));
         return snapshot;

@@ -8,8 +8,13 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.disk.MapDbAvailability;
+import io.quarkiverse.raftconfig.cluster.disk.mapdb.MapDbAvailability;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
+import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
+import io.quarkiverse.raftconfig.runtime.boot.NodeStart;
+import io.quarkiverse.raftconfig.runtime.boot.SecuritySettingsInterceptor;
+import io.quarkiverse.raftconfig.runtime.boot.SourceReadyPhase;
+import io.quarkiverse.raftconfig.runtime.boot.UnreadableSecrets;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.SecretTypeCheck;
 import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
@@ -43,7 +48,7 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
     private final SmallRyeConfigBuilder builder;
 
     /** @param builder of the application's configuration; gets the interceptors that the sources need */
-    RaftConfigSourceFactory(SmallRyeConfigBuilder builder) {
+    public RaftConfigSourceFactory(SmallRyeConfigBuilder builder) {
         this.builder = builder.withInterceptors(security, reads, listing);
     }
 
@@ -67,7 +72,7 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
     }
 
     /** Creates the config sources of a node that runs, and enters the {@link SourceReadyPhase}. */
-    List<ConfigSource> sourcesOf(EmbeddedNode node, Schema schema, ConfigSourceContext context) {
+    public List<ConfigSource> sourcesOf(EmbeddedNode node, Schema schema, ConfigSourceContext context) {
         ValidatedSettings settings = node.settings();
         // Before the source exists, so that the application never sees a value that is protected.
         security.reportsTo(node.nameRules());

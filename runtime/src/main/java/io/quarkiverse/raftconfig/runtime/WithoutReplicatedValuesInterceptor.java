@@ -5,6 +5,8 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 
+import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
+import io.quarkiverse.raftconfig.runtime.boot.SourceReadyPhase;
 import io.smallrye.mutiny.unchecked.Unchecked;
 
 /** Hides the replicated values from the calling thread while the method runs. */

@@ -31,6 +31,10 @@ import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.kinds.ChangeWrite;
+import io.quarkiverse.raftconfig.writes.kinds.RollbackWrite;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.steps.Writer;
 
 /**
  * Checks the writes of followers on a member. A follower is another application, which may be faulty or compromised: it

@@ -31,6 +31,9 @@ import io.quarkiverse.raftconfig.properties.state.RecordKind.Encryption;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.model.WriteErrors;
+import io.quarkiverse.raftconfig.writes.rules.SecretReaders;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
 /**
  * Encrypts stored secrets that are in clear text or encrypted with an old key. Then it deletes the history, the old log and old

@@ -11,6 +11,7 @@ import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.model.WriteRights;
 
 /**
  * Decides which tokens a caller may create. An application and a profile are both stored as {@code %name.}, so these rules keep

@@ -1,13 +1,15 @@
 /**
- * Group 4 of 5: the way of every write, from what its caller means to the command in the log. A {@link Write} says what is
- * wanted, and {@link Writer} takes it through the steps. Start reading at the constructor of {@link Writer}, which lists them.
- * The package {@code client} has the Java API on top.
- * <p>
- * A new kind of write is a subclass of {@link WriteKind}, such as {@link CancelPlanWrite}. A new rule is a constant of
- * {@link WriteRule}, and an entry in the {@link WritePolicy} of each kind that it concerns.
- * <p>
- * A token is stored in the table of properties, but it is not about a property, so none of these rules applies to it. It is
- * checked by {@link TokenRules} and written by {@link TokenWriter}.
+ * Group 4 of 5: the way of every write, from what its caller means to the command in the log. Each of these packages uses only
+ * those before it:
+ * <ul>
+ * <li>{@code model} says what a write is;
+ * <li>{@code rules} checks it;
+ * <li>{@code kinds} has one class for each operation, such as an undo;
+ * <li>{@code steps} takes a write through all that. Start reading at its {@code Writer};
+ * <li>this package has the writes that no client of this node makes: those of plans and of followers. It also has tokens, which
+ * are stored like properties, but have rules of their own;
+ * <li>{@code client} has the Java API.
+ * </ul>
  */
 @NullMarked
 package io.quarkiverse.raftconfig.writes;

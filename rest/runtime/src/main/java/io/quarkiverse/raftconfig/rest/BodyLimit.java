@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.rest;
 import io.quarkiverse.raftconfig.rest.http.MemoryClaim;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.properties.BackupOperations;
-import io.quarkiverse.raftconfig.writes.WriteLimits;
+import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 
 /** The kinds of bodies, and how large each can be. {@link RequestFilter} rejects larger ones before anything reads them. */
 enum BodyLimit {

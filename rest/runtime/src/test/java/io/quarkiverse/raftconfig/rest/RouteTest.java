@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.rest.Route.Access;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
-import io.quarkiverse.raftconfig.writes.WriteLimits;
+import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 
 /** The table of routes. */
 class RouteTest {

@@ -15,8 +15,8 @@
  * member with the write   WriteCheckRound.result       the responses become CombinedCheckResults
  * </pre>
  *
- * {@code model} has the requests and results. {@code writes.CheckRequests} turns a write into a request, and
- * {@code writes.UsageRules} has the rules that need the results. Connections are behind {@link MemberMessenger} and
+ * {@code model} has the requests and results. {@code writes.steps.CheckRequests} turns a write into a request, and
+ * {@code writes.rules.UsageRules} has the rules that need the results. Connections are behind {@link MemberMessenger} and
  * {@link ConnectedFollowers}, which {@code cluster.node.feed.FeedServer} implements.
  * A node knows which builds run below it from its {@code cluster.follow.FollowerCensus}.
  * {@link StartReports} knows whose starts have failed.

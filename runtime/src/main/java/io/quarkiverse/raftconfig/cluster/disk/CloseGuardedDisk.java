@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * A read-only one discards all changes. A store can be opened on it with all checks of a start, and nothing is repaired,
  * truncated or deleted. A discarded change can't be read again, which opening a store never needs.
  */
-final class CloseGuardedDisk implements Disk {
+public final class CloseGuardedDisk implements Disk {
     private final Disk disk;
     private final boolean readOnly;
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
     private boolean closed;
 
-    CloseGuardedDisk(Disk disk, boolean readOnly) {
+    public CloseGuardedDisk(Disk disk, boolean readOnly) {
         this.disk = disk;
         this.readOnly = readOnly;
     }

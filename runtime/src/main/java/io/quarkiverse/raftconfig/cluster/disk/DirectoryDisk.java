@@ -24,13 +24,13 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 
 /**
  * A real directory, accessible for its owner only, and locked: two processes that write to it would act as two nodes with
  * one identity.
  */
-record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLock lock) implements Disk {
+public record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLock lock) implements Disk {
 
     private static final Pattern DIGIT = Pattern.compile("\\p{Nd}");
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -42,7 +42,7 @@ record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLock lock
      *
      * @throws IllegalStateException if that fails; the message is for an operator
      */
-    static DirectoryDisk open(Path path) {
+    public static DirectoryDisk open(Path path) {
         try {
             if (!Files.isDirectory(path)) {
                 make(path);
@@ -61,7 +61,7 @@ record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLock lock
      *
      * @throws IllegalStateException as {@link #open}
      */
-    static DirectoryDisk openReadOnly(Path path) {
+    public static DirectoryDisk openReadOnly(Path path) {
         try {
             Path directory = path.toRealPath();
             return new DirectoryDisk(directory, Set.of(StandardOpenOption.READ), DirectoryLock.shared(directory));

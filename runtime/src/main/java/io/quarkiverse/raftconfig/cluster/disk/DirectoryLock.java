@@ -13,10 +13,10 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 
 /** Locks a directory for one process that writes, or for several that only read. */
-final class DirectoryLock implements Closeable {
+public final class DirectoryLock implements Closeable {
     private static final String FILE = "lock";
 
     /**

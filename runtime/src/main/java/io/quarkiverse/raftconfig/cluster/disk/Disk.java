@@ -11,7 +11,7 @@ import java.util.List;
  * was forced; a created, renamed or deleted file, once the directory was synced. Until then any part of it may survive, in
  * any order, but a sector of 512 bytes completely or not at all.
  */
-interface Disk extends Closeable {
+public interface Disk extends Closeable {
     /** The path of the directory, for messages to an operator. */
     String path();
 

@@ -1,11 +1,6 @@
 /**
- * The durable log: MapDB on a custom volume whose {@code sync} is atomic, and snapshot files. No other package uses MapDB,
- * and this one stores only byte arrays in it: no object is ever serialized. ADR 0020 has the reasons,
- * {@code docs/formats.md} describes the bytes.
- * <p>
- * Start reading at {@link MapDbRaftStore}. Below it, {@link JournaledVolume} keeps an {@link VolumeImage} of the store in
- * memory and appends changes to a {@link Journal}; {@link VolumeRecovery} restores the store from both. All of them access
- * the disk only through {@link Disk}, which tests replace by one that loses power.
+ * The data directory. A member keeps its log in {@code mapdb}, and a follower its last state in {@link FollowerDirectory}. Both
+ * access files only through {@link Disk}, which tests replace by one that loses power.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.cluster.disk;

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 
 /**
  * The threads of a node beside its loop: three that always exist, and workers that end when they are idle. They are daemon

@@ -15,20 +15,20 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 
 /** An HTTP server with a {@link HandshakeLimiter}. Vert.x reports a connection only once it speaks HTTP. */
-final class HandshakeLimitedServer {
+public final class HandshakeLimitedServer {
     private final VertxLoop loop;
     private final HandshakeLimiter limiter;
     private final HttpServer http;
     /** The listening channel; null until the port opens. */
     private volatile @Nullable Channel acceptor;
 
-    HandshakeLimitedServer(VertxLoop loop, HttpServerOptions options, HandshakeLimiter limiter) {
+    public HandshakeLimitedServer(VertxLoop loop, HttpServerOptions options, HandshakeLimiter limiter) {
         this.loop = loop;
         this.limiter = limiter;
         this.http = loop.vertx().createHttpServer(options);
     }
 
-    Future<HttpServer> listen(Handler<HttpConnection> connected, Handler<HttpServerRequest> requested) {
+    public Future<HttpServer> listen(Handler<HttpConnection> connected, Handler<HttpServerRequest> requested) {
         loop.guard(new DedicatedVertx.Door() {
             @Override
             public void opens(Channel port) {
@@ -47,7 +47,7 @@ final class HandshakeLimitedServer {
      * Stops accepting, lets the loop handle what was accepted, and then closes. Vert.x alone would first remove its
      * connection handlers: a connection that arrives then makes Netty log a warning.
      */
-    void closeInOrder(Runnable closed) {
+    public void closeInOrder(Runnable closed) {
         limiter.stop();
         if (acceptor == null) {
             http.close().onComplete(ignored -> closed.run());
@@ -57,7 +57,7 @@ final class HandshakeLimitedServer {
     }
 
     /** See {@link HandshakeLimiter#admitted}. */
-    void admitted(SocketAddress remote) {
+    public void admitted(SocketAddress remote) {
         limiter.admitted(new InetSocketAddress(remote.hostAddress(), remote.port()));
     }
 }

@@ -22,7 +22,7 @@ import io.netty.util.ReferenceCountUtil;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.wire.tls.TlsContexts;
 import io.quarkiverse.raftconfig.cluster.wire.tls.TlsFailure;
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 
 /**
  * Limits the number of unidentified connections to a port and the time that each has to identify itself, from the moment TCP
@@ -37,7 +37,7 @@ import io.quarkiverse.raftconfig.log.RaftConfigLog;
  * newest goes first: the oldest have little time left, and serving them first would end in serving none in time. Connections
  * from hosts of peers go before all others, and are closed last.
  */
-final class HandshakeLimiter {
+public final class HandshakeLimiter {
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".wire.Guard");
 
     /** A hello takes a few hundred bytes, with all of its HTTP/2 frames. */
@@ -59,7 +59,8 @@ final class HandshakeLimiter {
      * @param tls null to speak in plain text only
      * @param isHostOfPeer whether a peer is or was connected from an address
      */
-    HandshakeLimiter(VertxLoop loop, HandshakePace pace, int strangersMax, int handshakeMillisMax, @Nullable TlsContexts tls,
+    public HandshakeLimiter(VertxLoop loop, HandshakePace pace, int strangersMax, int handshakeMillisMax,
+            @Nullable TlsContexts tls,
             UnidentifiedConnectionLog log, Predicate<String> isHostOfPeer) {
         this.loop = loop;
         this.pace = pace;
@@ -76,7 +77,7 @@ final class HandshakeLimiter {
      * @param protocol adds the handlers of the protocol to the pipeline, behind those of TLS. Runs when TLS is established, or
      *        when it is known that there is none
      */
-    void accept(Channel channel, Runnable protocol) {
+    public void accept(Channel channel, Runnable protocol) {
         if (stopped) {
             // The pipeline is still empty.
             var unused = channel.close();
@@ -101,7 +102,7 @@ final class HandshakeLimiter {
     }
 
     /** Closes the unidentified connections, and rejects new ones. Vert.x does not know those that wait for TLS yet. */
-    void stop() {
+    public void stop() {
         stopped = true;
         if (nextHandshake != null) {
             nextHandshake.cancel();
@@ -110,7 +111,7 @@ final class HandshakeLimiter {
     }
 
     /** The connection from {@code remote} has identified itself, and can stay. */
-    void admitted(java.net.SocketAddress remote) {
+    public void admitted(java.net.SocketAddress remote) {
         Stranger shown = strangers.remove(remote);
         if (shown != null) {
             shown.deadline.cancel();

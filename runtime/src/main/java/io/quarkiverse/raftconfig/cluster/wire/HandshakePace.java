@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /** When a {@link HandshakeLimiter} may begin the next TLS handshake. Called on the loop of the port. */
-sealed interface HandshakePace {
+public sealed interface HandshakePace {
     /** How long to wait before asking again; 0 or less to begin the handshake now. */
     long waitMillis(long now, boolean isPeer);
 
@@ -30,7 +30,7 @@ sealed interface HandshakePace {
         /** When the next handshake can begin: each one that has begun takes up its pause. */
         private long paidAtMillis;
 
-        Fixed(long now, Executor worker) {
+        public Fixed(long now, Executor worker) {
             this.paidAtMillis = now;
             this.worker = worker;
         }
@@ -79,7 +79,7 @@ sealed interface HandshakePace {
         private long creditedAtMillis;
         private long nextAtMillis;
 
-        ByWork(long now, Executor worker, LongSupplier nanoTime) {
+        public ByWork(long now, Executor worker, LongSupplier nanoTime) {
             this.creditedAtMillis = now;
             this.nextAtMillis = now;
             this.worker = worker;

@@ -10,15 +10,15 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 
 /** The HTTP/2 options of connections between peers, for both ends. {@link TlsContexts} adds encryption. */
-final class HttpOptions {
+public final class HttpOptions {
     /** Carries Raft and founding messages. */
-    static final String RAFT_PATH = "/raft-config/peer/raft";
+    public static final String RAFT_PATH = "/raft-config/peer/raft";
     /** Carries requests and their responses. */
-    static final String REQUESTS_PATH = "/raft-config/peer/requests";
+    public static final String REQUESTS_PATH = "/raft-config/peer/requests";
     /** Carries chunks of snapshots, so that requests don't have to wait behind them. */
-    static final String SNAPSHOTS_PATH = "/raft-config/peer/snapshots";
+    public static final String SNAPSHOTS_PATH = "/raft-config/peer/snapshots";
 
-    static final Set<String> PATHS = Set.of(RAFT_PATH, REQUESTS_PATH, SNAPSHOTS_PATH);
+    public static final Set<String> PATHS = Set.of(RAFT_PATH, REQUESTS_PATH, SNAPSHOTS_PATH);
 
     private static final int STREAMS_MAX = 100;
     private static final int HEADER_LIST_BYTES_MAX = 8 << 10;
@@ -32,7 +32,7 @@ final class HttpOptions {
     private HttpOptions() {
     }
 
-    static HttpServerOptions server(WireSettings settings) {
+    public static HttpServerOptions server(WireSettings settings) {
         return new HttpServerOptions()
                 .setHost(settings.host())
                 .setPort(settings.port())
@@ -44,7 +44,7 @@ final class HttpOptions {
                 .setTcpKeepAlive(true);
     }
 
-    static HttpClientOptions client(int connectMillisMax) {
+    public static HttpClientOptions client(int connectMillisMax) {
         return new HttpClientOptions()
                 .setProtocolVersion(HttpVersion.HTTP_2)
                 .setHttp2ClearTextUpgrade(false)

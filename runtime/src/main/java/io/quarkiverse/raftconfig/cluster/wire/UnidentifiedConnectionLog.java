@@ -4,14 +4,14 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
  * Logs connections to a port that did not identify themselves, in a limited number of lines: there may be many of them, from
  * anywhere. Runs on the loop of the port.
  */
-final class UnidentifiedConnectionLog {
+public final class UnidentifiedConnectionLog {
     /** The port may stay overloaded: it is logged again after this time. */
     private static final long OVERLOAD_LOG_INTERVAL_MILLIS = 60_000;
 
@@ -33,7 +33,7 @@ final class UnidentifiedConnectionLog {
      * @param setting its setting, below {@code quarkus.raft-config}
      * @param withAdvice completes the reason of a rejection for this port
      */
-    UnidentifiedConnectionLog(NodeId self, String port, String setting, UnaryOperator<String> withAdvice) {
+    public UnidentifiedConnectionLog(NodeId self, String port, String setting, UnaryOperator<String> withAdvice) {
         this.self = self.value();
         this.port = port;
         this.setting = setting;

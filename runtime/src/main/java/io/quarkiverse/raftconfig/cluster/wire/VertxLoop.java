@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.compat.DedicatedVertx;
 import io.quarkiverse.raftconfig.compat.NamedThreadFactory;
 import io.quarkiverse.raftconfig.compat.QuarkusCompat;
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -101,25 +101,25 @@ public final class VertxLoop implements NodeEventLoop, AutoCloseable {
                         .setQueryTimeout(DNS_TIMEOUT_MILLIS).setHostsRefreshPeriod(HOSTS_FILE_REFRESH_NANOS));
     }
 
-    Vertx vertx() {
+    public Vertx vertx() {
         return vertx;
     }
 
-    EventLoop netty() {
+    public EventLoop netty() {
         return dedicated.eventLoop();
     }
 
     /** A client for one connection. */
-    HttpClient client(HttpClientOptions options) {
+    public HttpClient client(HttpClientOptions options) {
         return dedicated.client(options, HttpOptions.oneConnection());
     }
 
     /** See {@link DedicatedVertx#requestTo}. */
-    RequestOptions requestTo(SocketAddress server) {
+    public RequestOptions requestTo(SocketAddress server) {
         return dedicated.requestTo(server);
     }
 
-    AddressResolver<InetSocketAddress> names() {
+    public AddressResolver<InetSocketAddress> names() {
         return dedicated.names().getResolver(netty());
     }
 
@@ -129,7 +129,7 @@ public final class VertxLoop implements NodeEventLoop, AutoCloseable {
     }
 
     /** For TLS handshakes. */
-    Executor worker() {
+    public Executor worker() {
         return dedicated.worker();
     }
 

@@ -28,17 +28,17 @@ public record WireSettings(String host, int port, int heartbeatIntervalMillis, i
                 limits.peerSilenceMillis(electionTimeoutMillis), 8 << 20, 256);
     }
 
-    int hintMillis() {
+    public int hintMillis() {
         return Math.max(1, heartbeatIntervalMillis / 5);
     }
 
     /** The shortest time between two checks of the connections: less than between two heartbeats of an idle leader. */
-    int checkMillisMin() {
+    public int checkMillisMin() {
         return Math.max(1, silenceMillisMax / 5);
     }
 
     /** The longest time between two checks: more than between two heartbeats. */
-    int checkMillisMax() {
+    public int checkMillisMax() {
         return Math.max(1, silenceMillisMax / 3);
     }
 }

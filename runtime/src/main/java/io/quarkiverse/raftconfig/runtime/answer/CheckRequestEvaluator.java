@@ -34,7 +34,7 @@ import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
 import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
-import io.quarkiverse.raftconfig.writes.NextStartRule;
+import io.quarkiverse.raftconfig.writes.rules.NextStartRule;
 
 /**
  * Runs the checks of one {@link CheckRequest} for the application on this node, with the same code as for its own writes. May

@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.NextStartSimulator;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
-import io.quarkiverse.raftconfig.writes.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
 
 /**
  * Checks whether the application on this node can use a value: by its declarations, its reads and its next start.

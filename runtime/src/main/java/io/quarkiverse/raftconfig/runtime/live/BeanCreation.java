@@ -14,7 +14,7 @@ import jakarta.enterprise.context.spi.CreationalContext;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.source.RecordedInputs;
 import io.quarkus.arc.Arc;

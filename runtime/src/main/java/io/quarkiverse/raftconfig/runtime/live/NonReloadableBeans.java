@@ -16,7 +16,7 @@ import jakarta.enterprise.context.spi.CreationalContext;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
 import io.smallrye.mutiny.unchecked.Unchecked;

@@ -16,7 +16,7 @@ import jakarta.interceptor.Interceptor;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkus.arc.Arc;
 import io.quarkus.credentials.CredentialsProvider;

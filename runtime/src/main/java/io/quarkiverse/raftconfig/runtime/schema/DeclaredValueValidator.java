@@ -23,7 +23,7 @@ import io.smallrye.config.SmallRyeConfig;
 
 /**
  * Checks before a write whether the application could use a value: it must be valid at each place that declares its name.
- * {@code writes.WriteValidator} rejects the write if not. Messages never contain the value. Thread-safe.
+ * {@code writes.rules.WriteValidator} rejects the write if not. Messages never contain the value. Thread-safe.
  */
 public final class DeclaredValueValidator {
     private static final String VALIDATE_UNKNOWN = SmallRyeConfig.SMALLRYE_CONFIG_MAPPING_VALIDATE_UNKNOWN;

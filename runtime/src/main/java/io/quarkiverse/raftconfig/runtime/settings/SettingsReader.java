@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.HostAndPort;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.follow.ObjectionKind;
-import io.quarkiverse.raftconfig.cluster.wire.PeerKeys;
+import io.quarkiverse.raftconfig.cluster.wire.http2.PeerKeys;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.name.RestrictedNames;

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.source;
 
-import static io.quarkiverse.raftconfig.log.RaftConfigLog.AUDIT_CATEGORY;
+import static io.quarkiverse.raftconfig.messages.RaftConfigLog.AUDIT_CATEGORY;
 
 import java.util.Comparator;
 import java.util.List;

@@ -26,7 +26,7 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
-import io.quarkiverse.raftconfig.writes.TrialBeforeWrite;
+import io.quarkiverse.raftconfig.writes.model.TrialBeforeWrite;
 import io.smallrye.mutiny.Uni;
 
 /** {@link ConfigStore} on this node. */

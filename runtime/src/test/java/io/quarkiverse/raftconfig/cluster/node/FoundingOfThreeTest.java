@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
-import io.quarkiverse.raftconfig.log.Logged;
+import io.quarkiverse.raftconfig.messages.Logged;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.Message;
 import io.quarkiverse.raftconfig.raft.NodeId;

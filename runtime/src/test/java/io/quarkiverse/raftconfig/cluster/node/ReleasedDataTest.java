@@ -32,7 +32,7 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.cluster.disk.MapDbRaftStore;
+import io.quarkiverse.raftconfig.cluster.disk.mapdb.MapDbRaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -56,13 +56,13 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
-import io.quarkiverse.raftconfig.writes.ApplicationChecks;
-import io.quarkiverse.raftconfig.writes.RollbackWrite;
-import io.quarkiverse.raftconfig.writes.WriteLimits;
-import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.AnyThread;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.client.TestWrites;
+import io.quarkiverse.raftconfig.writes.kinds.RollbackWrite;
+import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
 /** Every build opens {@link ReleasedData} whole. The temporary secret needs an application: see {@code ReleasedSecretTest}. */
 @ParameterizedClass

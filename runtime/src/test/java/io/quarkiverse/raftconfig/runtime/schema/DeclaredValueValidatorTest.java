@@ -20,7 +20,7 @@ import org.eclipse.microprofile.config.spi.Converter;
 import org.hibernate.validator.constraints.LuhnCheck;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.log.Logged;
+import io.quarkiverse.raftconfig.messages.Logged;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.smallrye.config.PropertiesConfigSource;

@@ -9,7 +9,7 @@ import jakarta.validation.Validation;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.log.Logged;
+import io.quarkiverse.raftconfig.messages.Logged;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedViolation;

@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
-import io.quarkiverse.raftconfig.log.Logged;
+import io.quarkiverse.raftconfig.messages.Logged;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
@@ -33,10 +33,10 @@ import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.reason.RejectedWrite;
-import io.quarkiverse.raftconfig.writes.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.StoredSecrets;
-import io.quarkiverse.raftconfig.writes.WriteLimits;
-import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
 /** Secrets are stored encrypted, and the application never notices. */
 class EncryptedSecretsTest {

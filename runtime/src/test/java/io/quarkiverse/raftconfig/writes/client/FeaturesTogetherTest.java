@@ -42,15 +42,15 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.writes.ApplicationChecks;
-import io.quarkiverse.raftconfig.writes.ApprovalWrite;
-import io.quarkiverse.raftconfig.writes.ChangeWrite;
-import io.quarkiverse.raftconfig.writes.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.DuePlans;
-import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.WriteLimits;
-import io.quarkiverse.raftconfig.writes.WriteSchedule;
-import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.kinds.ApprovalWrite;
+import io.quarkiverse.raftconfig.writes.kinds.ChangeWrite;
+import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteSchedule;
+import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
 /** Where plans meet secrets, retries, rollbacks, proposals and backups. */
 class FeaturesTogetherTest {

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.sim.NewSeed;
-import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.WriteSchedule;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteSchedule;
 
 /**
  * Whatever orders does with its own rights, billing can still write, try, roll back and export.

@@ -38,8 +38,8 @@ import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.sim.NewSeed;
 import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.writes.DuePlans;
-import io.quarkiverse.raftconfig.writes.WriteLimits;
-import io.quarkiverse.raftconfig.writes.WriteSchedule;
+import io.quarkiverse.raftconfig.writes.model.WriteSchedule;
+import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 
 /**
  * Three nodes make plans, on virtual time, while their clocks differ by an hour and jump, leaders change, and nodes are killed,

@@ -29,12 +29,12 @@ import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.RejectedWrite;
-import io.quarkiverse.raftconfig.writes.ApprovalWrite;
-import io.quarkiverse.raftconfig.writes.ChangeWrite;
-import io.quarkiverse.raftconfig.writes.RollbackWrite;
-import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.WriteLimits;
-import io.quarkiverse.raftconfig.writes.WriteSchedule;
+import io.quarkiverse.raftconfig.writes.kinds.ApprovalWrite;
+import io.quarkiverse.raftconfig.writes.kinds.ChangeWrite;
+import io.quarkiverse.raftconfig.writes.kinds.RollbackWrite;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteSchedule;
+import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 
 /** Writes that wait for a second person, on one node. */
 class ProposedWritesTest {

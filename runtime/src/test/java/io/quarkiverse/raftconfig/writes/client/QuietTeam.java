@@ -26,11 +26,11 @@ import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.writes.CompletedWrite;
-import io.quarkiverse.raftconfig.writes.ImportWrite;
-import io.quarkiverse.raftconfig.writes.RollbackWrite;
-import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.WriteSchedule;
+import io.quarkiverse.raftconfig.writes.kinds.ImportWrite;
+import io.quarkiverse.raftconfig.writes.kinds.RollbackWrite;
+import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteSchedule;
 
 /**
  * The team of billing, which does one random operation after the other, each perhaps with a fault of the cluster. It notes the

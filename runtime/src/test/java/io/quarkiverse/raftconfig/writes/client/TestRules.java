@@ -11,9 +11,9 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
-import io.quarkiverse.raftconfig.writes.ApplicationChecks;
-import io.quarkiverse.raftconfig.writes.WriteLimits;
-import io.quarkiverse.raftconfig.writes.WriteValidator;
+import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
 /** Rules for writes that are not encrypted. */
 final class TestRules {

@@ -7,11 +7,11 @@ import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.writes.ChangeWrite;
-import io.quarkiverse.raftconfig.writes.CompletedWrite;
-import io.quarkiverse.raftconfig.writes.RestoreWrite;
-import io.quarkiverse.raftconfig.writes.RollbackWrite;
-import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.writes.kinds.ChangeWrite;
+import io.quarkiverse.raftconfig.writes.kinds.RestoreWrite;
+import io.quarkiverse.raftconfig.writes.kinds.RollbackWrite;
+import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.model.Write;
 import io.smallrye.mutiny.Uni;
 
 /** Writes of the Java API, made of commands. */

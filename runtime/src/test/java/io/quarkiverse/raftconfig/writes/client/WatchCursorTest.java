@@ -31,7 +31,7 @@ import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.ClusterId;
-import io.quarkiverse.raftconfig.writes.WriteLimits;
+import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 import io.smallrye.mutiny.Multi;
 
 /** What a reader of changes is told, in which order, and what becomes of one that is too slow. */

@@ -18,7 +18,7 @@ import com.sun.management.ThreadMXBean;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Name;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
-import io.quarkiverse.raftconfig.runtime.WiredNode;
+import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 
 /**
  * Counts the bytes that a write allocates on one simulated member, and fails if they have grown by a fifth. Unlike a time, this

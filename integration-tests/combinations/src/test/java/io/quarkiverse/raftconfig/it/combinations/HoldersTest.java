@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
-import io.quarkiverse.raftconfig.runtime.WiredNode;
+import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 
 /**
  * The application {@code orders} follows with a token of its own, beside {@code billing}. Each write takes the whole way

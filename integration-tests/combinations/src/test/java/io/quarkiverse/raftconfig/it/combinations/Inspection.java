@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Name;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Value;
 import io.quarkiverse.raftconfig.it.combinations.Timeline.Expected;
-import io.quarkiverse.raftconfig.runtime.WiredNode;
+import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 import io.smallrye.mutiny.Multi;
 
 /** What must hold at every step of a write of the property {@code name}. */

@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.Changes;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Name;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
-import io.quarkiverse.raftconfig.runtime.WiredNode;
+import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 
 /** A linearizable read costs a round trip to the leader, so a write makes one only if a rule needs the current state. */
 class ReadsOfWritesTest {

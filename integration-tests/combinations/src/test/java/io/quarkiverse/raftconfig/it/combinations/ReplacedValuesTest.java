@@ -18,11 +18,11 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.runtime.WiredNode;
-import io.quarkiverse.raftconfig.writes.ChangedByOthers;
-import io.quarkiverse.raftconfig.writes.ImportSafeguards;
-import io.quarkiverse.raftconfig.writes.ImportWrite;
-import io.quarkiverse.raftconfig.writes.Write;
+import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
+import io.quarkiverse.raftconfig.writes.kinds.ImportWrite;
+import io.quarkiverse.raftconfig.writes.model.ChangedByOthers;
+import io.quarkiverse.raftconfig.writes.model.ImportSafeguards;
+import io.quarkiverse.raftconfig.writes.model.Write;
 
 /** Writes say which deployed values of a follower they replace, and an import treats its overrides as drift. */
 class ReplacedValuesTest {

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.it.combinations.Combination.Operation;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Pipeline;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Timing;
-import io.quarkiverse.raftconfig.runtime.WiredNode;
+import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;

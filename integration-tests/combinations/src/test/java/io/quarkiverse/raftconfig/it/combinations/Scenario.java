@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Through;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Timing;
 import io.quarkiverse.raftconfig.it.combinations.Timeline.Expected;
-import io.quarkiverse.raftconfig.runtime.WiredNode;
+import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 
 /**
  * Takes one combination through all its steps, in a new installation. After each step, members restart, a write with a key is

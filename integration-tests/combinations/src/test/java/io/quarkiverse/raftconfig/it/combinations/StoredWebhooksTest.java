@@ -18,7 +18,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
-import io.quarkiverse.raftconfig.runtime.WiredNode;
+import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 
 /** Webhooks meet secrets, conditions, rollbacks, followers, retirements and backups. */
 class StoredWebhooksTest {

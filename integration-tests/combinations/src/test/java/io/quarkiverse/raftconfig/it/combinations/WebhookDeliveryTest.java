@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.it.combinations.Endpoints.Attempt;
 import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent;
-import io.quarkiverse.raftconfig.runtime.WiredNode;
+import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 
 /** Events arrive in order and at least once, whatever the endpoints and the leader do. */
 class WebhookDeliveryTest {

@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.StartInputs;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent;
-import io.quarkiverse.raftconfig.runtime.WiredNode;
+import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 
 /** What the events of a webhook contain, and what they never contain. */
 class WebhookEventsTest {

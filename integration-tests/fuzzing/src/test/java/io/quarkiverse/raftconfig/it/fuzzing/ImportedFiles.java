@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.rest.files.NonConfigFileDetector;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.TextDecoder;
-import io.quarkiverse.raftconfig.writes.WriteLimits;
+import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 
 /** What clients of the HTTP API send. Only this class calls the code of that extension, in the order of an import. */
 record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements Parser {

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 import com.sun.management.ThreadMXBean;
 
-import io.quarkiverse.raftconfig.cluster.wire.MemberFrames;
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.cluster.wire.http2.MemberFrames;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.openfeature.FlagRules;
 
 /** What the short run and the long run fuzz. The number is how many bytes a target may allocate for each byte of input. */

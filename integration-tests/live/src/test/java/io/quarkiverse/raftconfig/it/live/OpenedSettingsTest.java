@@ -33,8 +33,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.agroal.api.AgroalDataSource;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
-import io.quarkiverse.raftconfig.health.ReadinessTrialProbe;
 import io.quarkiverse.raftconfig.runtime.platform.CredentialsTrialProbe;
+import io.quarkiverse.raftconfig.runtime.probes.ReadinessTrialProbe;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.arc.Arc;
 import io.quarkus.test.junit.QuarkusTest;

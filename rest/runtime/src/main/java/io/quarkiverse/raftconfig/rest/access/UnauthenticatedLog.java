@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.rest.access;
 
-import static io.quarkiverse.raftconfig.log.RaftConfigLog.AUDIT;
+import static io.quarkiverse.raftconfig.messages.RaftConfigLog.AUDIT;
 
 import java.util.concurrent.TimeUnit;
 

@@ -27,12 +27,12 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
-import io.quarkiverse.raftconfig.writes.ResultDelivery;
-import io.quarkiverse.raftconfig.writes.RetirementWrite;
 import io.quarkiverse.raftconfig.writes.TokenRules;
-import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.WritePolicy;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.kinds.RetirementWrite;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WritePolicy;
+import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
 /** Handles the request that retires an application: it removes everything that the store has of it, in one revision. */

@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.reason.RejectedWrite;
-import io.quarkiverse.raftconfig.writes.ChangedByOthers;
+import io.quarkiverse.raftconfig.writes.model.ChangedByOthers;
 
 /** An error response (RFC 9457). It never has the value of a property. */
 public final class Problem extends RuntimeException {

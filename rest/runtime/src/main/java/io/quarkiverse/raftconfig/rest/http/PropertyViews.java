@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
-import io.quarkiverse.raftconfig.writes.ImportDrift;
+import io.quarkiverse.raftconfig.writes.model.ImportDrift;
 
 /** Builds the JSON of properties and revisions. */
 public final class PropertyViews {

@@ -29,10 +29,10 @@ import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
-import io.quarkiverse.raftconfig.writes.ApplicationChecks;
-import io.quarkiverse.raftconfig.writes.WriteValidator;
-import io.quarkiverse.raftconfig.writes.Writer;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
+import io.quarkiverse.raftconfig.writes.steps.Writer;
 
 /**
  * The differences between an imported file and the store. A secret with a value always counts as different: otherwise a dry

@@ -27,16 +27,16 @@ import io.quarkiverse.raftconfig.rest.http.ReasonViews;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
-import io.quarkiverse.raftconfig.writes.DriftSearch;
-import io.quarkiverse.raftconfig.writes.FlagChecks;
-import io.quarkiverse.raftconfig.writes.ImportDrift;
-import io.quarkiverse.raftconfig.writes.ImportSource;
-import io.quarkiverse.raftconfig.writes.ImportSourceMarks;
-import io.quarkiverse.raftconfig.writes.ImportWrite;
-import io.quarkiverse.raftconfig.writes.RequiredTrials;
-import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.kinds.ImportWrite;
+import io.quarkiverse.raftconfig.writes.model.ImportDrift;
+import io.quarkiverse.raftconfig.writes.model.ImportSource;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.rules.DriftSearch;
+import io.quarkiverse.raftconfig.writes.rules.FlagChecks;
+import io.quarkiverse.raftconfig.writes.rules.ImportSourceMarks;
+import io.quarkiverse.raftconfig.writes.rules.RequiredTrials;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
 /**
  * All that an import would write in one state, and what its response reports besides the changes.

@@ -17,8 +17,8 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
-import io.quarkiverse.raftconfig.writes.ImportSafeguards;
-import io.quarkiverse.raftconfig.writes.ImportSource;
+import io.quarkiverse.raftconfig.writes.model.ImportSafeguards;
+import io.quarkiverse.raftconfig.writes.model.ImportSource;
 
 /**
  * The parameters that only imports have.

@@ -13,9 +13,9 @@ import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
-import io.quarkiverse.raftconfig.writes.ImportDrift;
-import io.quarkiverse.raftconfig.writes.ImportWrite;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.kinds.ImportWrite;
+import io.quarkiverse.raftconfig.writes.model.ImportDrift;
 import io.smallrye.mutiny.Uni;
 
 /**

@@ -65,13 +65,13 @@ import io.quarkiverse.raftconfig.rest.properties.WriteRequest;
 import io.quarkiverse.raftconfig.rest.properties.WriteResponses;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
-import io.quarkiverse.raftconfig.writes.CompletedWrite;
-import io.quarkiverse.raftconfig.writes.ImportDrift;
-import io.quarkiverse.raftconfig.writes.ImportWrite;
-import io.quarkiverse.raftconfig.writes.ResultDelivery;
-import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.WriteValidator;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.kinds.ImportWrite;
+import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.model.ImportDrift;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
+import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
 /**

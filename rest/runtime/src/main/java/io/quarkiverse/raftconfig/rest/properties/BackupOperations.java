@@ -21,9 +21,9 @@ import io.quarkiverse.raftconfig.rest.http.MediaTypes;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
-import io.quarkiverse.raftconfig.writes.RestoreWrite;
-import io.quarkiverse.raftconfig.writes.WritePolicy;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.kinds.RestoreWrite;
+import io.quarkiverse.raftconfig.writes.model.WritePolicy;
 import io.smallrye.mutiny.Uni;
 
 /**

@@ -27,10 +27,10 @@ import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.TextDecoder;
-import io.quarkiverse.raftconfig.writes.ChangeWrite;
-import io.quarkiverse.raftconfig.writes.CompletedWrite;
-import io.quarkiverse.raftconfig.writes.WritePolicy;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.kinds.ChangeWrite;
+import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.model.WritePolicy;
 import io.smallrye.mutiny.Uni;
 
 /** Writes properties: one by name, several, or depending on conditions. */

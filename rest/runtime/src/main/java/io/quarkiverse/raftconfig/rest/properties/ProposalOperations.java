@@ -36,13 +36,13 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.Responses;
-import io.quarkiverse.raftconfig.writes.ApprovalWrite;
-import io.quarkiverse.raftconfig.writes.AuditLog;
-import io.quarkiverse.raftconfig.writes.EndProposalWrite;
-import io.quarkiverse.raftconfig.writes.ResultDelivery;
-import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.WritePolicy;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.kinds.ApprovalWrite;
+import io.quarkiverse.raftconfig.writes.kinds.EndProposalWrite;
+import io.quarkiverse.raftconfig.writes.model.AuditLog;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WritePolicy;
+import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
 /** Lists the changes that wait for approval, and handles the requests that approve, reject or withdraw them. */

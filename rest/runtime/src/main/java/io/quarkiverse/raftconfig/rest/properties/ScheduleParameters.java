@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
-import io.quarkiverse.raftconfig.writes.WriteSchedule;
+import io.quarkiverse.raftconfig.writes.model.WriteSchedule;
 
 /**
  * Reads when a write begins and ends from the parameters {@code at} and {@code until}. Each is a time or a duration; that of

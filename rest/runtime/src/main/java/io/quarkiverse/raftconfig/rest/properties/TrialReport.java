@@ -15,7 +15,7 @@ import io.quarkiverse.raftconfig.cluster.follow.TrialEvidence;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.rest.http.Json;
-import io.quarkiverse.raftconfig.writes.TrialBeforeWrite;
+import io.quarkiverse.raftconfig.writes.model.TrialBeforeWrite;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;

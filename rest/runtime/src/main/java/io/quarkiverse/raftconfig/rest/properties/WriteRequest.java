@@ -27,12 +27,12 @@ import io.quarkiverse.raftconfig.rest.http.MemoryClaim;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
-import io.quarkiverse.raftconfig.writes.Write;
-import io.quarkiverse.raftconfig.writes.WriteKind;
-import io.quarkiverse.raftconfig.writes.WritePolicy;
-import io.quarkiverse.raftconfig.writes.WriteRule;
-import io.quarkiverse.raftconfig.writes.WriteRule.Choice;
-import io.quarkiverse.raftconfig.writes.WriteSchedule;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteKind;
+import io.quarkiverse.raftconfig.writes.model.WritePolicy;
+import io.quarkiverse.raftconfig.writes.model.WriteRule;
+import io.quarkiverse.raftconfig.writes.model.WriteRule.Choice;
+import io.quarkiverse.raftconfig.writes.model.WriteSchedule;
 
 /**
  * The parameters and headers of a write.

@@ -18,7 +18,7 @@ import javax.net.ssl.X509TrustManager;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 
 /** The certificate authorities that webhooks trust: those of the JVM, and the company's own. */
 final class TrustedAuthorities {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ask.StartReports;
 import io.quarkiverse.raftconfig.cluster.ask.model.FailedStarts;
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.EventType;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookRetries.Step;

@@ -23,7 +23,7 @@ import io.quarkiverse.raftconfig.cluster.follow.FrameFragmenter;
 import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
 /** Opens, uses and closes a follower's connections to its sources, as {@link FollowerProtocol} decides. Lives on the loop. */

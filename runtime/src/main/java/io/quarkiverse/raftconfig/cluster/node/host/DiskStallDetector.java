@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.node.host;
 
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 
 /**
  * Logs and reports a disk that has not answered for an election timeout. The core then stops leading, and does not campaign.

@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.Founding;
 import io.quarkiverse.raftconfig.raft.FoundingEffects;
 import io.quarkiverse.raftconfig.raft.FoundingInput;

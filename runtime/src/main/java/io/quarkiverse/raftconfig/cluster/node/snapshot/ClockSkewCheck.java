@@ -5,7 +5,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
-import io.quarkiverse.raftconfig.log.RaftConfigLog;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.disk.MapDbAvailability;
+import io.quarkiverse.raftconfig.cluster.disk.mapdb.MapDbAvailability;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** An application with only this extension. */

@@ -1,0 +1,302 @@
+package io.quarkiverse.raftconfig.runtime.boot;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.RetryingExecutor;
+import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
+import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
+import io.quarkiverse.raftconfig.health.HealthDataSource;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+
+/** The node that runs inside this application, with its threads, data directory and port. Thread-safe. */
+public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
+    private final ValidatedSettings settings;
+    private final NodeResources resources;
+    private final NodeRole role;
+    private final Node node;
+    private final SecretEncryption encryption;
+    private final LoopMonitor monitor;
+    private final StartReporter startReporter;
+    private final WorkTimeMetrics times;
+    private final @Nullable FileCredentials certificates;
+    private volatile @Nullable ConfigClient client;
+    private volatile @Nullable FollowersPort followersPort;
+    private volatile LastStartOutcome lastStart = LastStartOutcome.in(null);
+    private volatile @Nullable StartPhase phase;
+    private volatile boolean stopping;
+    private volatile boolean settled;
+
+    EmbeddedNode(ValidatedSettings settings, NodeResources resources, NodeRole role, SecretEncryption encryption,
+            WorkTimeMetrics times, @Nullable FileCredentials certificates) {
+        this.settings = settings;
+        this.resources = resources;
+        this.role = role;
+        this.node = role.node();
+        this.encryption = encryption;
+        this.times = times;
+        this.certificates = certificates;
+        this.monitor = new LoopMonitor(resources.loop());
+        this.startReporter = new StartReporter(this);
+        node.caughtUp().thenRun(() -> settled = true);
+    }
+
+    public NodeRole role() {
+        return role;
+    }
+
+    public Node node() {
+        return node;
+    }
+
+    /** @param port closed when the node stops */
+    void servesAt(FollowersPort port) {
+        followersPort = port;
+    }
+
+    public @Nullable FollowersPort followersPort() {
+        return followersPort;
+    }
+
+    public SecretEncryption encryption() {
+        return encryption;
+    }
+
+    /** The stored state, with secrets in clear text: for the application only. */
+    public DecryptedState decryptedState() {
+        return encryption.decrypted(node.state());
+    }
+
+    public NameRules nameRules() {
+        return encryption.names();
+    }
+
+    public ValidatedSettings settings() {
+        return settings;
+    }
+
+    String id() {
+        return node.status().identity().nodeId().value();
+    }
+
+    /** The application is about to read its configuration. Unless {@link StartAttempt#succeeded} follows, it has failed. */
+    void applicationBegins(LastStartOutcome last) {
+        lastStart = last;
+        last.begin();
+    }
+
+    LastStartOutcome lastStart() {
+        return lastStart;
+    }
+
+    public StartReporter startReporter() {
+        return startReporter;
+    }
+
+    public void enter(StartPhase next) {
+        phase = next;
+        if (next instanceof ConfigReadyPhase configPhase) {
+            resources.useClassLoader(configPhase.classes());
+        }
+    }
+
+    /** Null before that phase. */
+    public @Nullable SourceReadyPhase sourcePhase() {
+        if (phase instanceof SourceReadyPhase sourcePhase) {
+            return sourcePhase;
+        }
+        ConfigReadyPhase configPhase = configPhase();
+        return configPhase == null ? null : configPhase.sourcePhase();
+    }
+
+    /** Null before that phase. */
+    public @Nullable ConfigReadyPhase configPhase() {
+        StartPhase now = phase;
+        return now instanceof ApplicationReadyPhase running ? running.configPhase()
+                : now instanceof ConfigReadyPhase configPhase ? configPhase : null;
+    }
+
+    /** @throws IllegalStateException before that phase */
+    public ApplicationReadyPhase application() {
+        if (phase instanceof ApplicationReadyPhase running) {
+            return running;
+        }
+        throw new IllegalStateException("the configuration of the application is not complete yet");
+    }
+
+    /** Drops {@code task} if the node has stopped. */
+    public void onNotifier(Runnable task) {
+        NodeEventLoop.unlessStopped(() -> resources.executors().notifier().execute(task));
+    }
+
+    /** Drops {@code task} if the node has stopped. */
+    void onFileThread(Runnable task) {
+        NodeEventLoop.unlessStopped(() -> resources.executors().files().execute(task));
+    }
+
+    /**
+     * The application begins to stop: the node is no longer ready. If the cluster would lose its majority, the stop waits as
+     * long as {@code shutdown.majority-timeout} allows. Then the followers of this node move to other sources.
+     *
+     * @param goOn continues the stop; called once, on any thread
+     */
+    public void applicationStops(Runnable goOn) {
+        stopping = true;
+        startReporter.applicationStops();
+        FollowersPort port = followersPort;
+        role.delayStop(settings.mapping().shutdown().majorityTimeout().toMillis(),
+                port == null ? goOn : () -> port.feed().handOver().whenComplete((done, failure) -> goOn.run()));
+    }
+
+    /** @param client whose watches and trials end when the application stops */
+    void usedBy(ConfigClient client) {
+        this.client = client;
+    }
+
+    /** Ends requests that would otherwise never end, and that the stop of the application might wait for. */
+    public void endWatchesAndTrials() {
+        ConfigClient current = client;
+        if (current != null) {
+            current.endWatchesAndTrials();
+        }
+    }
+
+    public int openWatches() {
+        ConfigClient current = client;
+        return current == null ? 0 : current.openWatches();
+    }
+
+    /** Runs {@code task} on the loop, where it must not block, after {@code delay}. */
+    public void later(Duration delay, Runnable task) {
+        resources.loop().schedule(delay.toMillis(), task);
+    }
+
+    /**
+     * For code of the application, on its own pool. A worker of Quarkus inherits the Vert.x context of the thread that gives it
+     * a task, so the loop must not repeat a rejected one itself.
+     */
+    public Executor retryingOn(Executor applicationPool) {
+        return new RetryingExecutor(applicationPool,
+                task -> later(Duration.ofMillis(RetryingExecutor.PAUSE_MILLIS), () -> node.workers().execute(task)));
+    }
+
+    public WorkTimeMetrics times() {
+        return times;
+    }
+
+    public boolean isOnLoop() {
+        FollowersPort port = followersPort;
+        return resources.isOnLoop() || (port != null && port.isOnLoop());
+    }
+
+    public @Nullable FileCredentials certificates() {
+        return certificates;
+    }
+
+    @Override
+    public NodeStatus status() {
+        return node.status();
+    }
+
+    @Override
+    public boolean stopping() {
+        return stopping;
+    }
+
+    @Override
+    public boolean isWarmingUp() {
+        return node instanceof MemberNode member && member.isWarmingUp();
+    }
+
+    @Override
+    public Readiness readiness() {
+        return settings.readiness();
+    }
+
+    @Override
+    public boolean hasSettled() {
+        if (role.hasWaitedEnough()) {
+            settled = true;
+        }
+        return settled;
+    }
+
+    @Override
+    public String startupValues() {
+        return settings.mapping().startup().values();
+    }
+
+    @Override
+    public Set<String> missingKeys() {
+        return encryption.missingKeys(node.state());
+    }
+
+    @Override
+    public @Nullable String failure() {
+        FollowersPort port = followersPort;
+        if (node.status() instanceof MemberStatus member && DegradedStatus.OUT_OF_MEMORY.reason().equals(member.degraded())) {
+            return member.degraded();
+        } else if (resources.isBroken() || (port != null && !stopping && port.loop().isBroken())) {
+            return "a thread of the node has failed, probably because the heap was full";
+        }
+        return monitor.isResponding() ? null : "the node's event loop is blocked";
+    }
+
+    /**
+     * Stops the node within {@code shutdown.timeout}. On return its threads have ended, its port is closed and its directory is
+     * free.
+     */
+    @Override
+    public void close() {
+        // Clear the interrupt flag until the end: an interrupted stop would leave the directory locked.
+        boolean interrupted = Thread.interrupted();
+        stopping = true;
+        endWatchesAndTrials();
+        FollowersPort port = followersPort;
+        if (port != null) {
+            port.close();
+        }
+        String nodeId = id();
+        long timeoutMillis = settings.mapping().shutdown().timeout().toMillis();
+        boolean inTime = false;
+        try {
+            node.stop(timeoutMillis).toCompletableFuture().get(timeoutMillis, TimeUnit.MILLISECONDS);
+            inTime = resources.awaitEnd(timeoutMillis);
+        } catch (TimeoutException | ExecutionException e) {
+            RaftConfigLog.LOG.debugf(e, "Node %s was stopped out of order", nodeId);
+        } catch (InterruptedException e) {
+            interrupted = true;
+        }
+        try {
+            resources.close();
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+        if (!inTime) {
+            RaftConfigLog.LOG.stopTookTooLong(nodeId, timeoutMillis);
+        } else if (!settings.hasPrivateStore()) {
+            RaftConfigLog.LOG.stopped(nodeId);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.quarkiverse.raftconfig.runtime.boot;
+
+import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
+import io.quarkus.runtime.LaunchMode;
+
+/**
+ * Finds the settings with which an application starts and is ready, but probably lacks its values or a safeguard. Each cause is
+ * logged once, and shown in the list of applications. Thread-safe.
+ */
+public final class SettingWarnings {
+    private final EmbeddedNode node;
+    private final String application;
+    private final List<String> profiles;
+    private final List<String> unknownSettings;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param application its name, from {@code application} or else from {@code quarkus.application.name}
+     * @param profiles whose stored properties it reads
+     */
+    SettingWarnings(EmbeddedNode node, String application, List<String> profiles) {
+        this.node = node;
+        this.application = application;
+        this.profiles = profiles;
+        this.unknownSettings = node.settings().configured().unknown();
+    }
+
+    /** The causes for the present state, for operators. Logs those that are new. */
+    List<String> find() {
+        List<String> causes = new ArrayList<>();
+        if (node.node().isFollower()) {
+            unknownSettings.forEach(setting -> causes.add("it ignores the unknown setting " + setting));
+        } else if (node.settings().application().isPresent() && isAloneByDefault()) {
+            // A name is for a store that several applications share.
+            causes.add("it has the name " + application + ", but " + followsNobody());
+        }
+        similarName().ifPresent(causes::add);
+        causes.stream().filter(logged::add).forEach(cause -> RaftConfigLog.LOG.mayMissValues(node.id(), cause));
+        if (!node.node().isFollower()) {
+            // NodeStart has already logged these. The text names the member, because the list merges all instances.
+            unknownSettings.forEach(setting -> causes.add("the member " + node.id() + " ignores the unknown setting " + setting
+                    + ". Correct the name, or remove the setting"));
+        }
+        return causes;
+    }
+
+    /**
+     * For an application without the HTTP API. Nobody could write to its own store from outside, so it is probably a service
+     * that was started without its variables. {@link #find} reports one that has a name.
+     */
+    public void warnIfAlone() {
+        if (node.settings().application().isEmpty() && isAloneByDefault()) {
+            RaftConfigLog.LOG.mayMissValues(node.id(), followsNobody());
+        }
+    }
+
+    /** Only another spelling counts. A name that differs by a letter may be that of another application. */
+    private Optional<String> similarName() {
+        SortedSet<String> stored = node.node().state().visible().profiles();
+        return stored.contains(application) && profiles.contains(application) ? Optional.empty()
+                : stored.stream().filter(it -> !profiles.contains(it) && letters(it).equals(letters(application))).findFirst()
+                        .map(meant -> "the store has properties for " + meant + ", but " + key("application") + " is "
+                                + node.settings().application().orElse("not set") + ". Set it to " + meant);
+    }
+
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
+    }
+
+    private String followsNobody() {
+        return key("follow") + " is "
+                + (node.settings().configured().areForOtherProfile("follow") ? "only set for another profile" : "not set")
+                + ", so it is a cluster of its own. Set it to the address of the store. If this node is the store, confirm "
+                + "that with " + key("members") + "=" + node.id() + "=localhost:7420";
+    }
+
+    /** Whether it is a cluster of one in production, and no setting says that this is meant. */
+    private boolean isAloneByDefault() {
+        ValidatedSettings settings = node.settings();
+        return settings.launchMode() == LaunchMode.NORMAL && settings.members().isEmpty() && settings.join().isEmpty()
+                && settings.followersPort().isEmpty()
+                && node.status() instanceof MemberStatus member && member.membership().replicas().size() == 1;
+    }
+}

@@ -1,0 +1,178 @@
+package io.quarkiverse.raftconfig.runtime.boot;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
+import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
+import io.quarkiverse.raftconfig.runtime.schema.SecretTypeCheck;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
+import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponent;
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.ConfigValue;
+import io.smallrye.config.Expressions;
+import io.smallrye.config.SecretKeys;
+
+/**
+ * The stored values that the application reads, but this node can't decrypt. Such a value must not give way to a lower source.
+ * A running instance keeps its last value and reports that, and a follower does not start. Thread-safe.
+ */
+public final class UnreadableSecrets implements LiveComponent {
+    private final SourceReadyPhase phase;
+    private final List<String> profiles;
+    private final Function<String, @Nullable ConfigValue> otherSources;
+    private final Supplier<Iterator<String>> names;
+    /** Null until it is needed. */
+    private volatile @Nullable Set<String> referredToByDeployed;
+    /** The stored properties of the revision in {@code startup.values}; empty if it names none. */
+    private final Collection<Property> pinned;
+    /** Those that the log has. Only the notifier thread changes it. */
+    private volatile Set<String> logged = Set.of();
+
+    /**
+     * @param profiles whose stored properties the application reads; the first one wins
+     * @param otherSources reads the configuration without the store
+     * @param names lists the properties of the configuration
+     */
+    public UnreadableSecrets(SourceReadyPhase phase, List<String> profiles,
+            Function<String, @Nullable ConfigValue> otherSources,
+            Supplier<Iterator<String>> names) {
+        this.phase = phase;
+        this.profiles = profiles;
+        this.otherSources = otherSources;
+        this.names = names;
+        long revision = StartupValues.revision(phase.values().setting());
+        this.pinned = revision == 0 ? List.of() : phase.node().state().asOf(revision).properties().values();
+    }
+
+    /** @throws ConfigurationException if the application reads a value that this node can't decrypt */
+    void requireNone() {
+        SortedMap<String, String> reasons = reasons(phase.values().state().get());
+        if (!reasons.isEmpty()) {
+            throw new ConfigurationException("The application does not start, because it would use other values in place of "
+                    + "these stored secrets: " + PropertyName.shortened(reasons.keySet(), name -> name) + ". The first one "
+                    + reasons.get(reasons.firstKey()) + ".", Set.of(RaftConfigSettings.key("secrets.key")));
+        }
+    }
+
+    /** @throws ConfigurationException without the value, if the start would fail because a secret has the wrong type */
+    public void requireDeclaredTypes(SecretTypeCheck types) {
+        StateWithTrial state = phase.values().state().get();
+        for (Property property : state.properties().values()) {
+            String name = property.name();
+            Property stored = phase.node().state().find(name);
+            boolean isSecret = stored != null && phase.embedded().encryption().isSecret(stored);
+            PropertyDeclaration place = isSecret && wouldBeRead(name, state) ? types.rejecting(name, property.value()) : null;
+            if (place != null) {
+                throw new ConfigurationException("The stored secret " + PropertyName.printable(name) + " of revision "
+                        + property.revision() + " is not a valid " + place.type() + ", which " + place.declaredBy()
+                        + " needs. Write a valid value.", Set.of(ParsedName.of(name).withoutProfile()));
+            }
+        }
+    }
+
+    /** By stored name, why it can't be decrypted. */
+    private SortedMap<String, String> reasons(StateWithTrial state) {
+        SortedMap<String, String> reasons = new TreeMap<>();
+        if (state.committed().unreadable().isEmpty() && pinned.isEmpty()) {
+            return reasons;
+        }
+        Stream.concat(
+                state.committed().unreadable().stream().flatMap(name -> Stream.ofNullable(phase.node().state().find(name))),
+                pinned.stream().filter(it -> RecordKind.isProperty(it.name()) && state.find(it.name()) == null))
+                .filter(it -> wouldBeRead(it.name(), state))
+                .forEach(it -> reasons.put(it.name(), phase.embedded().encryption().whyUnreadable(it.value())));
+        return reasons;
+    }
+
+    /** Code may read any name later, but only one that is declared, deployed or referred to can get a wrong value. */
+    private boolean wouldBeRead(String name, StateWithTrial state) {
+        String profile = ParsedName.of(name).profile();
+        String plain = ParsedName.of(name).withoutProfile();
+        if (!ParsedName.of(name).isReadWith(profiles) || phase.embedded().nameRules().isProtected(name)
+                || profiles.stream().takeWhile(it -> !it.equals(profile))
+                        .anyMatch(stronger -> state.find(ParsedName.withProfile(stronger, plain)) != null)) {
+            return false;
+        }
+        ConfigValue deployed = deployed(plain);
+        return (deployed != null && deployed.getValue() != null)
+                ? deployed.getConfigSourceOrdinal() <= phase.source().getOrdinal()
+                : !phase.schema().declarationsOf(plain).isEmpty() || phase.reads().names().contains(plain)
+                        || isReferredTo(plain, state);
+    }
+
+    private @Nullable ConfigValue deployed(String name) {
+        return ConfigReadTracker
+                .unseen(() -> SecretKeys.doUnlocked(() -> Expressions.withoutExpansion(() -> otherSources.apply(name))));
+    }
+
+    /** An expression such as <code>${db.password:none}</code> would give its default. */
+    private boolean isReferredTo(String plain, StateWithTrial state) {
+        Set<String> ofDeployed = referredToByDeployed;
+        if (ofDeployed == null) {
+            List<String> all = new ArrayList<>();
+            names.get().forEachRemaining(all::add);
+            ofDeployed = referredTo(all.stream().filter(name -> ParsedName.of(name).profile() == null)
+                    .flatMap(name -> Stream.ofNullable(deployed(name))).flatMap(it -> Stream.ofNullable(it.getValue())));
+            referredToByDeployed = ofDeployed;
+        }
+        return ofDeployed.contains(plain) || referredTo(state.properties().values().stream()
+                .filter(it -> it.value().contains(plain) && ParsedName.of(it.name()).isReadWith(profiles)).map(Property::value))
+                .contains(plain);
+    }
+
+    private Set<String> referredTo(Stream<String> values) {
+        return values.filter(value -> value.contains("${"))
+                .flatMap(value -> PropertyReferences.in(value, this::deployed).stream())
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public CompletableFuture<Void> update(StateWithTrial state) {
+        SortedMap<String, String> reasons = reasons(state);
+        reasons.forEach((name, reason) -> {
+            if (!logged.contains(name)) {
+                RaftConfigLog.LOG.keepsLastSecret(phase.embedded().id(), PropertyName.printable(name), reason);
+            }
+        });
+        logged = reasons.keySet();
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public boolean rereads(String name) {
+        return false;
+    }
+
+    @Override
+    public Stream<RejectedValues> rejections() {
+        Map<String, List<String>> byReason = new TreeMap<>();
+        reasons(phase.values().state().get()).forEach(
+                (name, reason) -> byReason.computeIfAbsent(reason, it -> new ArrayList<>())
+                        .add(ParsedName.of(name).withoutProfile()));
+        return byReason.entrySet().stream()
+                .map(it -> new RejectedValues("the application", "a secret " + it.getKey(), it.getValue()));
+    }
+}

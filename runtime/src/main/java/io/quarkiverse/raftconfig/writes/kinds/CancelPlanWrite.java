@@ -1,0 +1,72 @@
+package io.quarkiverse.raftconfig.writes.kinds;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PlanEvent;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteContext;
+import io.quarkiverse.raftconfig.writes.model.WriteErrors;
+import io.quarkiverse.raftconfig.writes.model.WritePolicy;
+
+/** Cancels what is planned for one property. */
+public final class CancelPlanWrite extends TransactionWrite {
+    private final String name;
+
+    /** @param name of the property */
+    public CancelPlanWrite(String name) {
+        super(WritePolicy.CANCEL);
+        this.name = name;
+    }
+
+    /** Needs no value, so a plan that this node can't decrypt can be cancelled too. */
+    @Override
+    public Write withChanges(Write write, WriteContext context) {
+        Transaction cancelled = Plans.cancelled(context.stored(), name);
+        if (cancelled == null) {
+            throw new RejectedWrite(RejectedWrite.Reason.NOT_FOUND, "Nothing is planned for " + name);
+        }
+        return write.changing(cancelled.changes());
+    }
+
+    /** To cancel an end makes the present value permanent. To cancel a begin changes no value. */
+    @Override
+    public boolean mayNeedApproval(Write write) {
+        return write.internal().stream().anyMatch(it -> Plans.isEnd(it.name()));
+    }
+
+    @Override
+    public CompletedWrite result(Write write, Outcome outcome, WriteContext before, ClientVisibleState after) {
+        return OutcomeDecoder.ofTransaction(write, (Outcome.Applied) outcome, before)
+                .cancelling(Stream.ofNullable(before.visible().planOf(name)).toList());
+    }
+
+    @Override
+    public boolean isOutdated(Write write, Outcome outcome) {
+        return WriteErrors.isMismatchOfProperty(outcome);
+    }
+
+    /** It is the same write if {@code revision} has cancelled the plan of the same property, or has proposed that. */
+    @Override
+    public @Nullable CompletedWrite findInHistory(Write write, long revision, WriteContext context) {
+        ClientVisibleState state = context.visible();
+        Proposal proposal = state.proposalMadeAt(revision);
+        if (proposal != null) {
+            return proposal.names().equals(List.of(name)) ? CompletedWrite.of(proposal, true) : null;
+        }
+        List<PlannedChange> cancelled = state.planEvents(revision).stream()
+                .filter(it -> it.type() == PlanEvent.Type.CANCELLED && it.plan().name().equals(name)).map(PlanEvent::plan)
+                .toList();
+        return cancelled.isEmpty() ? null : CompletedWrite.repeated(revision, List.of()).cancelling(cancelled);
+    }
+}

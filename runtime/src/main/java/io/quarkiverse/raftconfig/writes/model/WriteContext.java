@@ -1,0 +1,129 @@
+package io.quarkiverse.raftconfig.writes.model;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.ConfigState;
+import io.quarkiverse.raftconfig.properties.state.DecryptedState;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+
+/**
+ * The state against which a write is checked and encoded.
+ *
+ * @param stored may be an earlier state than {@code whole}, or have only the history of some owners
+ * @param now as far as this node knows the clocks
+ * @param builds that run, as far as this node knows them
+ * @param keysAgeMillis how long an idempotency key is remembered
+ * @param lastSecrets what {@link #secrets} has returned last
+ */
+public record WriteContext(Node node, PublishedState whole, PublishedState stored, SecretEncryption encryption, Clocks now,
+        Collection<ApplicationBuild> builds, long keysAgeMillis, AtomicReference<@Nullable WriteSecrets> lastSecrets) {
+
+    public WriteContext(Node node, PublishedState whole, SecretEncryption encryption, long keysAgeMillis) {
+        this(node, whole, whole, encryption, node.clocks(), node.knownApplications().buildConstraints().keySet(), keysAgeMillis,
+                new AtomicReference<>());
+    }
+
+    public ClientVisibleState visible() {
+        return stored.visible();
+    }
+
+    /** May be a later state, so what is encoded from it must expect that its properties are unchanged. */
+    public DecryptedState decrypted() {
+        return encryption.decrypted(whole);
+    }
+
+    /** The outcome of {@code command} if it were applied next. Times are those of this node. */
+    public Outcome preview(StampedCommand command) {
+        return ConfigState.preview(stored,
+                command.stamped(new Transaction.Stamp(now.logMillis(), 0, 0).showing(now.wall().toEpochMilli())));
+    }
+
+    /** Expects that the property {@code name} is still as it is here. */
+    public Expectation unchanged(String name) {
+        Property present = stored.find(name);
+        return present == null ? Expectation.absent() : Expectation.revision(present.revision());
+    }
+
+    public SecretClassifier classifier() {
+        return new SecretClassifier(encryption.names(), stored, (application, profile) -> builds.stream()
+                .anyMatch(it -> it.application().equals(application) && it.has(profile)));
+    }
+
+    /** Which names are secret in {@code write}. The rules of a write share one, as long as they don't change the write. */
+    public WriteSecrets secrets(Write write) {
+        WriteSecrets secrets = lastSecrets.get();
+        if (secrets == null || !secrets.isOf(write)) {
+            secrets = new WriteSecrets(write, this);
+            lastSecrets.set(secrets);
+        }
+        return secrets;
+    }
+
+    /** With a history that goes back as far as it does for the names of {@code write}. */
+    public WriteContext narrowedTo(Write write) {
+        return with(write.kind().narrow(stored, write));
+    }
+
+    /** What the state remembers of the idempotency key of {@code write}; null if that is new. A dry run ignores its key. */
+    public PublishedState.@Nullable Earlier firstAttempt(Write write) {
+        return write.transaction().idempotencyKey() == null || write.is(Write.Option.DRY_RUN) ? null
+                : stored.earlierWith(stamped(write.transaction()));
+    }
+
+    /** The state that the first attempt of {@code write} has changed, as far as it is known; otherwise this one. */
+    public WriteContext beforeFirstAttempt(Write write) {
+        PublishedState.Earlier earlier = firstAttempt(write);
+        long before = earlier == null || earlier.hasFailed() ? -1 : earlier.revision() - 1;
+        WriteContext own = before < 0 ? this : narrowedTo(write);
+        return before >= 0 && own.visible().reaches(before) ? own.asOf(before) : this;
+    }
+
+    /** With the time and the age of keys that the leader would give it. */
+    public StampedCommand stamped(StampedCommand command) {
+        return command.stamped(new Transaction.Stamp(now.logMillis(), 0, keysAgeMillis));
+    }
+
+    /**
+     * Whether all properties have their values from before {@code revision} once {@code changes} have taken it back. With later
+     * changes, an undo produces a state that never existed.
+     */
+    boolean isAllThatDiffers(List<Change> changes, long revision) {
+        ClientVisibleState state = visible();
+        Set<String> undone = changes.stream().map(Change::name).collect(Collectors.toSet());
+        // An application does not read what others have changed meanwhile, unless that is shared.
+        Set<String> owners = PropertyOwners.ofAll(undone);
+        boolean concernsAll = owners.contains(PropertyOwners.SHARED);
+        Set<String> read = PropertyOwners.readWith(owners.stream());
+        ClientVisibleState own = concernsAll ? state : state.narrowedTo(read);
+        return own.reaches(revision - 1) && own.diff(revision - 1, state.revision(), "").stream().map(PropertyChange::name)
+                .filter(name -> concernsAll || read.contains(PropertyOwners.of(name))).allMatch(undone::contains);
+    }
+
+    public WriteContext asOf(long revision) {
+        return with(stored.asOf(revision));
+    }
+
+    private WriteContext with(PublishedState otherStored) {
+        return new WriteContext(node, whole, otherStored, encryption, now, builds, keysAgeMillis, new AtomicReference<>());
+    }
+}

@@ -1,0 +1,64 @@
+package io.quarkiverse.raftconfig.writes.model;
+
+import java.util.List;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.RaftConfigException;
+import io.quarkiverse.raftconfig.RevisionCompacted;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
+import io.quarkiverse.raftconfig.properties.state.Rollback;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
+
+/** The exceptions with which a write is rejected. */
+public final class WriteErrors {
+    private WriteErrors() {
+    }
+
+    /** @throws RejectedWrite unless there are none */
+    public static void refuse(List<CodedViolation> violations) {
+        if (!violations.isEmpty()) {
+            throw RejectedWrite.refused(violations);
+        }
+    }
+
+    public static RejectedWrite refused(String name, CodedReason reason) {
+        return RejectedWrite.refused(List.of(reason.at(PropertyName.printable(name))));
+    }
+
+    /** For the compares that a plan or a proposal has added to a write. */
+    public static RevisionMismatch compareFailed(Transaction command, Outcome.Applied outcome) {
+        return new RevisionMismatch(RecordKind.propertyOf(command.compares().get(0).name()), outcome.revision());
+    }
+
+    public static RejectedWrite keyReused() {
+        return refused("Idempotency-Key", ReasonCode.IDEMPOTENCY_KEY_REUSED.of());
+    }
+
+    /** Whether the state has rejected a command because one of its properties was not as expected. */
+    public static boolean isMismatchOfProperty(Outcome outcome) {
+        return outcome instanceof Outcome.Mismatch mismatch && !mismatch.name().equals(Outcome.WHOLE_STATE);
+    }
+
+    /** @throws RaftConfigException if the state has rejected {@code command} */
+    public static void throwIfRejected(Outcome outcome, StampedCommand command) {
+        if (outcome instanceof Outcome.Mismatch mismatch) {
+            throw new RevisionMismatch(RecordKind.propertyOf(mismatch.name()), mismatch.currentRevision());
+        } else if (outcome instanceof Outcome.Compacted compacted && command instanceof Rollback rollback) {
+            throw new RevisionCompacted(rollback.toRevision(), compacted.oldestRevision());
+        } else if (outcome instanceof Outcome.KeysExhausted) {
+            throw new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, "all idempotency keys are in use "
+                    + "(quarkus.raft-config.idempotency.keys). Retry when some have expired "
+                    + "(quarkus.raft-config.idempotency.age)");
+        } else if (!(outcome instanceof Outcome.Applied || outcome instanceof Outcome.RolledBack)) {
+            throw new AssertionError("unhandled outcome: " + outcome);
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package io.quarkiverse.raftconfig.writes.rules;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
+import io.quarkiverse.raftconfig.properties.state.Cause;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
+import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.writes.model.ChangedByOthers;
+import io.quarkiverse.raftconfig.writes.model.ImportDrift;
+import io.quarkiverse.raftconfig.writes.model.ImportSource;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteContext;
+
+/**
+ * {@link WriteRule#DRIFT}: finds what others have changed among the properties that an import would change. A property shows by
+ * its mark who has written it. Only the history shows a removal. When the history has dropped it, the count of the last
+ * import still shows that a property is missing.
+ */
+public final class DriftSearch {
+    private final ImportSourceMarks marks;
+    /**
+     * The properties after the last import, or the oldest in the history if these are later. The current ones before the first.
+     */
+    private final ConfigTable base;
+    /** How many properties of the last import {@link #base} lacks. */
+    private final long lost;
+    private final Map<String, PlannedChange> plans = new HashMap<>();
+    private final Map<String, Revision> lastChanges = new HashMap<>();
+    /** The names that other sources have written since {@link #base}, with the value that they had there. */
+    private final Set<String> takenOver = new HashSet<>();
+
+    public DriftSearch(ImportSourceMarks marks) {
+        this.marks = marks;
+        ClientVisibleState state = marks.state;
+        ImportSourceMarks.LastImport last = marks.last;
+        this.base = state.permanentAt(last == null ? state.revision() : Math.max(last.revision(), state.oldestRevision() - 1));
+        this.lost = last == null ? 0 : last.count() - marks.markedIn(base).count();
+        state.plans().forEach(it -> plans.put(it.name(), it));
+        marks.history().forEach(made -> made.changes().forEach(it -> lastChanges.putIfAbsent(it.name(), made)));
+        marks.history().takeWhile(made -> made.revision() > base.revision())
+                .filter(made -> marks.source.isMarkOfOther(state.operationOf(made)))
+                .flatMap(made -> made.changes().stream()).forEach(change -> {
+                    Property after = change.after();
+                    if (after != null && hasValue(base.properties().get(change.name()), after.value())) {
+                        takenOver.add(change.name());
+                    }
+                });
+    }
+
+    static void check(Write write, WriteContext context) {
+        ImportSource source = write.importSafeguards().source();
+        List<ImportDrift> drift = source == null ? List.of()
+                : new DriftSearch(new ImportSourceMarks(source, context.visible(), context.encryption().names()))
+                        .overwrittenBy(write.transaction().changes(), write.importSafeguards().overrides());
+        reject(drift);
+    }
+
+    /** {@link WriteRule#OVERRIDES}. */
+    static void checkOverrides(Write write, CombinedCheckResults checkResults) {
+        if (write.importSafeguards().protectsOverrides()) {
+            reject(ImportDrift.overridesIn(checkResults, write.transaction().changes()));
+        }
+    }
+
+    private static void reject(List<ImportDrift> drift) {
+        if (!drift.isEmpty()) {
+            throw new ChangedByOthers(drift);
+        }
+    }
+
+    /**
+     * Sorted by name.
+     *
+     * @param overrides in the deployments of applications. Those of names that {@code changes} lacks are ignored
+     */
+    public List<ImportDrift> overwrittenBy(List<Change> changes, List<ImportDrift> overrides) {
+        List<ImportDrift> found = new ArrayList<>();
+        List<String> absent = new ArrayList<>();
+        for (Change change : changes) {
+            String name = change.name();
+            Property present = marks.now.properties().get(name);
+            PlannedChange plan = plans.get(name);
+            if (!RecordKind.isProperty(name) || hasValue(present, change.value())) {
+                continue;
+            }
+            if (plan != null && !marks.source.hasMarked(marks.state.operationOf(plan))) {
+                found.add(new ImportDrift(name, ImportDrift.Kind.PLANNED,
+                        new ImportDrift.Author(plan.revision(), plan.by(), plan.at(), plan.comment())));
+            } else if (present == null) {
+                absent.add(name);
+            } else if (!isOfSource(present) && present.revision() > marks.source.exportedAt()) {
+                found.add(new ImportDrift(name, ImportDrift.Kind.WRITTEN,
+                        new ImportDrift.Author(present.revision(), present.modifiedBy(), present.modifiedAt(),
+                                present.comment())));
+            }
+        }
+        found.addAll(removed(absent));
+        Set<String> changed = changes.stream().map(Change::name).collect(Collectors.toSet());
+        overrides.stream().filter(it -> changed.contains(it.name())).forEach(found::add);
+        found.sort(Comparator.comparing(ImportDrift::name));
+        return found;
+    }
+
+    /**
+     * Whether the source has written this value. That is also true if somebody has changed the property and then restored the
+     * value, but not if another source has imported it since.
+     */
+    private boolean isOfSource(Property present) {
+        Property imported = base.properties().get(present.name());
+        return marks.isMarked(present)
+                || (marks.isMarked(imported) && hasValue(imported, present.value()) && !takenOver.contains(present.name()));
+    }
+
+    /** The values of secrets are never compared. */
+    private boolean hasValue(@Nullable Property property, @Nullable String value) {
+        return property != null && !SecretClassifier.isStoredSecret(property, marks.names)
+                && Objects.equals(property.value(), value);
+    }
+
+    /** @param absent names that the file has, and the store does not */
+    private List<ImportDrift> removed(List<String> absent) {
+        List<ImportDrift> found = new ArrayList<>();
+        long unexplained = lost;
+        // Earlier removals count at the first import, and if the last one has kept some. In all other cases it has accepted them.
+        boolean hasEarlierRemovals = marks.last == null || lost > 0;
+        for (String name : absent) {
+            Revision removal = lastChanges.get(name);
+            boolean isSinceBase = base.get(name).isPresent();
+            if (removal != null && !marks.source.hasMarked(marks.state.operationOf(removal))
+                    && (isSinceBase || hasEarlierRemovals)) {
+                if (!isMeant(removal)) {
+                    found.add(new ImportDrift(name, ImportDrift.Kind.REMOVED,
+                            new ImportDrift.Author(removal.revision(), removal.by(), removal.at(), removal.comment())));
+                }
+                unexplained -= isSinceBase ? 0 : 1;
+            }
+        }
+        if (unexplained > 0 && !marks.state.reaches(0)) {
+            absent.stream().filter(it -> !lastChanges.containsKey(it))
+                    .forEach(it -> found.add(new ImportDrift(it, ImportDrift.Kind.UNKNOWN, null)));
+        }
+        return found;
+    }
+
+    /**
+     * Whether the caller means to add what {@code removal} has removed: the file was exported after it, or it has only taken
+     * back an earlier attempt. A pipeline must not repeat what people have taken back, so that needs the intent to add.
+     */
+    private boolean isMeant(Revision removal) {
+        Cause.Kind kind = marks.state.operationOf(removal).kind();
+        return removal.revision() <= marks.source.exportedAt()
+                || (marks.source.onlyAdds() && (kind == Cause.Kind.UNDO || kind == Cause.Kind.ROLLBACK));
+    }
+}

@@ -1,0 +1,124 @@
+package io.quarkiverse.raftconfig.writes.steps;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.NoLeader;
+import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.properties.state.Backup;
+import io.quarkiverse.raftconfig.properties.state.Features;
+import io.quarkiverse.raftconfig.properties.state.FormerClusters;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.Proposal;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.RestorePart;
+import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
+import io.quarkiverse.raftconfig.properties.state.StoredToken;
+import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
+import io.quarkiverse.raftconfig.raft.FeatureLevel;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.kinds.RestoreWrite;
+import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteContext;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
+import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
+
+/** Sends a backup that has passed its rules to an empty cluster, in parts. It is restored completely or not at all. */
+record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
+    /** Ends a {@link RestoreWrite}, which is too large for one command. */
+    CompletableFuture<CompletedWrite> restoreInParts(PendingWrite pending, WriteContext context,
+            Pipeline<CompletedWrite> next) {
+        return pending.write.kind() instanceof RestoreWrite restore ? restore(restore.backup(), pending, context.stored())
+                : next.run(pending, context);
+    }
+
+    /**
+     * @param state the current one
+     * @return only the last part can fail with {@link OutcomeUnknown}: nothing is restored before it
+     */
+    private CompletableFuture<CompletedWrite> restore(Backup backup, PendingWrite pending, PublishedState state) {
+        requireEmpty(state);
+        NodeStatus status = nodeClient.node().status();
+        int level = levelNeededFor(backup.state());
+        if (!status.reads(level)) {
+            throw RejectedWrite.conflict("the backup comes from a cluster at feature level " + level
+                    + ". This cluster is at a lower level, so its members may run a version that can't read the backup. "
+                    + "Update all members and raise the level (PUT /feature-level with {\"level\": " + level
+                    + "}), then restore again");
+        }
+        FormerClusters replaced = status.reads(Features.FORMER_CLUSTERS)
+                ? backup.state().formerClusters().with(backup.clusterId())
+                : FormerClusters.NONE;
+        List<RestorePart> parts = backup.with(replaced).parts(UUID.randomUUID().toString());
+        String full = new StoreCapacity(validator.limits().store()).refusal(parts.get(0), state);
+        if (full != null) {
+            throw new LimitExceeded(LimitExceeded.Kind.STORE_FULL, full);
+        }
+        return pending.write.is(Write.Option.DRY_RUN)
+                ? CompletableFuture.completedFuture(CompletedWrite.of(new Outcome.Restored(backup.revision())))
+                : put(parts, 0, pending);
+    }
+
+    static void requireEmpty(PublishedState state) {
+        if (!state.isFresh()) {
+            throw RejectedWrite
+                    .conflict(text(Outcome.NotRestored.Reason.NOT_FRESH) + ": it is at revision " + state.revision());
+        }
+    }
+
+    /** So that every member can read {@code state} in a snapshot. */
+    private static int levelNeededFor(PublishedState state) {
+        if (state.hasStoredCauses()) {
+            return Features.CAUSES;
+        } else if (state.history().isUneven()) {
+            return Features.SHARES;
+        } else if (StoredWebhook.KIND.wasIn(state)) {
+            return Features.WEBHOOKS;
+        } else if (state.secretMarks().storedCount() > 0) {
+            return Features.SECRET_MARKS;
+        } else if (StoredToken.KIND.wasIn(state)) {
+            return Features.APPLICATION_TOKENS;
+        } else if (Plans.areOfState(state)) {
+            return Features.PLANS_OF_STATE;
+        } else if (!Proposal.in(state).isEmpty()) {
+            return Features.PROPOSALS;
+        } else if (state.hasEncryptedValues()) {
+            return Features.ENCRYPTED_VALUES;
+        }
+        return state.hasShownTimes() ? Features.SHOWN_TIMES : FeatureLevel.FIRST;
+    }
+
+    /** Sends the part with this number and those after it. */
+    private CompletableFuture<CompletedWrite> put(List<RestorePart> parts, int number, PendingWrite pending) {
+        boolean last = number == parts.size() - 1;
+        return nodeClient.proposing(parts.get(number), pending.deadline, pending::setCheckResults).exceptionally(failure -> {
+            RuntimeException cause = RetryingNodeClient.apiException(failure);
+            throw last || !(cause instanceof OutcomeUnknown) ? cause
+                    : new NoLeader(cause.getMessage() + "; nothing was restored, because not all parts were sent");
+        }).thenComposeAsync(outcome -> {
+            if (outcome instanceof Outcome.Restored) {
+                validator.encryption().broughtBack("the restored backup", nodeClient.node().state());
+                return CompletableFuture.completedFuture(CompletedWrite.of(outcome));
+            } else if (outcome instanceof Outcome.NotRestored not) {
+                throw RejectedWrite.conflict(text(not.reason()));
+            } else if (last) {
+                throw new IllegalStateException("the last part of a restore was answered with " + outcome);
+            }
+            return put(parts, number + 1, pending);
+        }, pending.others);
+    }
+
+    private static String text(Outcome.NotRestored.Reason reason) {
+        return switch (reason) {
+            case NOT_FRESH -> "a backup can only be restored into an empty cluster, and this cluster already has data";
+            case INTERRUPTED -> "another restore was started, which ended this one";
+            case MALFORMED -> "the backup can't be read";
+        };
+    }
+}

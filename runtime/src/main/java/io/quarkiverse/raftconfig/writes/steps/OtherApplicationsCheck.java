@@ -1,0 +1,112 @@
+package io.quarkiverse.raftconfig.writes.steps;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.properties.state.Cause;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.raft.Leadership;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.model.ImportDrift;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteContext;
+import io.quarkiverse.raftconfig.writes.model.WriteRule;
+import io.quarkiverse.raftconfig.writes.rules.NextStartRule;
+import io.quarkiverse.raftconfig.writes.rules.UsageRules;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
+import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
+import io.smallrye.mutiny.Uni;
+
+/** Asks the other applications of the cluster whether they can use the new values, and could still start (ADR 0091). */
+record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator validator, RuleStages rules) {
+
+    /** Asks them, and checks the rules that need their check results. */
+    <R> CompletableFuture<R> ask(PendingWrite pending, WriteContext context, Pipeline<R> next) {
+        Write write = pending.write;
+        if (write.kind().policy().topic() == null) {
+            return next.run(pending, context);
+        }
+        return checkResults(write, context, pending.deadline).thenAccept(checkResults -> {
+            pending.setCheckResults(checkResults);
+            rules.check(pending, context, WriteRule.Stage.AFTER_CHECK_RESULTS);
+        }).thenAcceptBoth(startProblems(write, context, pending.deadline), (accepted, start) -> {
+            pending.startProblems = start.violations();
+            pending.setCheckResults(pending.checkResults.withGapsOf(start));
+        }).thenCompose(asked -> next.run(pending, context));
+    }
+
+    /**
+     * Whether the request about a transaction with compares needs the current state.
+     * <p>
+     * The applications check their next start with the branch that this node expects to run, and skip that check for an undo. A
+     * node that lags behind may be wrong about both. That does no harm if the transaction is not an undo, has only one branch,
+     * and this node expects that branch to run: then the check is at worst needless.
+     */
+    boolean needCurrentState(Write write, WriteContext local) {
+        Transaction transaction = write.transaction();
+        return !transaction.compares().isEmpty() && write.kind().policy().topic() != null
+                && nodeClient.node().knownApplications().hasOtherBuilds()
+                && (write.intent().kind() == Cause.Kind.UNDO || !transaction.otherwise().isEmpty()
+                        || CheckRequests.comparesFail(transaction, local));
+    }
+
+    /** What the other applications and {@link WriteRule#KNOWN_NAMES} would reject. */
+    Uni<List<CodedViolation>> problems(Write write, WriteContext context) {
+        return Uni.createFrom()
+                .completionStage(
+                        () -> checkResults(write.with(Write.Option.DRY_RUN), context, nodeClient.deadline(write.timeout())))
+                .invoke(checkResults -> new UsageRules(validator, write, context, checkResults).checkKnown())
+                .replaceWith(List.<CodedViolation> of())
+                .onFailure(failure -> RejectedWrite.is(failure, RejectedWrite.Reason.REFUSED))
+                .recoverWithItem(RejectedWrite::refusalsIn);
+    }
+
+    /** What {@link WriteRule#OVERRIDES} would find. It leaves at least half of the time to the write itself. */
+    Uni<List<ImportDrift>> overrides(Write write, WriteContext context) {
+        return Uni.createFrom()
+                .completionStage(() -> nodeClient.askingOthers(
+                        () -> CheckRequests.ofUsage(write, context, context.secrets(write)::isSecret), false, true,
+                        nodeClient.deadline(write.timeout().dividedBy(2))))
+                .map(checkResults -> ImportDrift.overridesIn(checkResults, write.transaction().changes()));
+    }
+
+    private CompletableFuture<CombinedCheckResults> checkResults(Write write, WriteContext context, Deadline deadline) {
+        Supplier<CompletableFuture<CombinedCheckResults>> ask = () -> nodeClient.askingOthers(
+                () -> CheckRequests.of(write, context, context.secrets(write)::isSecret),
+                write.origin() == Write.Origin.FOLLOWER, write.isOnlyChecked(), deadline);
+        Leadership before = nodeClient.node().status().leadership();
+        return CheckRequests.hidingOtherApplications(write, ask.get().thenCompose(checkResults -> {
+            boolean hasGaps = !checkResults.unchecked().isEmpty() || !checkResults.partlyChecked().isEmpty();
+            // Applications need a leader to check their next start, and leave a member that has none. So they are not to blame.
+            return hasGaps && lackedLeaderSince(before)
+                    ? nodeClient.reading(ReadOptions.LINEARIZABLE, deadline).thenCompose(led -> ask.get())
+                    : CompletableFuture.completedFuture(checkResults);
+        }));
+    }
+
+    private boolean lackedLeaderSince(Leadership before) {
+        Leadership now = nodeClient.node().status().leadership();
+        return before.leader() == null || now.leader() == null || now.term() != before.term();
+    }
+
+    /** A return to an earlier state is allowed even if it prevents a start. Then the HTTP response has a warning. */
+    private CompletableFuture<CombinedCheckResults> startProblems(Write write, WriteContext context, Deadline deadline) {
+        if (write.origin() != Write.Origin.HTTP
+                || (!write.returnsToEarlierState(context) && write.proposalWithoutCause(context) == 0)) {
+            return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
+        }
+        CompletableFuture<CombinedCheckResults> ofOthers = nodeClient.askingOthers(
+                () -> CheckRequests.ofStart(write, context, context.secrets(write)::isSecret), false, true,
+                deadline);
+        List<CodedViolation> own = new NextStartRule(validator.values()).problems(write, context);
+        return ofOthers.handle((checkResults, failure) -> failure == null ? checkResults
+                : CombinedCheckResults.NOT_ASKED.alsoRejected(RejectedWrite.refusalsIn(failure.getCause())))
+                .thenApply(checkResults -> checkResults.alsoRejected(own));
+    }
+}

@@ -1,0 +1,52 @@
+package io.quarkiverse.raftconfig.writes.steps;
+
+import java.util.List;
+import java.util.concurrent.Executor;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteRule;
+
+/** One write on its way through the {@link Writer}: its deadline, and how far it has come, for the audit log. */
+final class PendingWrite {
+    /** As the caller has sent it. */
+    final Write asked;
+    /** A trial extends it. */
+    volatile Deadline deadline;
+    /** Threads that may block. */
+    final Executor others;
+    /** Of the other applications. */
+    volatile CombinedCheckResults checkResults = CombinedCheckResults.NOT_ASKED;
+
+    /** See {@link CompletedWrite#startProblems}. */
+    volatile List<CodedViolation> startProblems = List.of();
+    /** With what {@link RuleStages} has added. */
+    volatile Write write;
+    /**
+     * False if no stored value matters for the write. Then it can't prevent the next start, so {@link WriteRule#NEXT_START} is
+     * skipped.
+     */
+    volatile boolean dependsOnState;
+    /** The rule that is being checked; null between rules. */
+    volatile @Nullable WriteRule rule;
+    /** The outcome of its command, with internal names; null if none was applied. */
+    volatile @Nullable Outcome outcome;
+
+    /** Call this on the thread of the API's caller. */
+    PendingWrite(Write asked, RetryingNodeClient nodeClient) {
+        this.asked = asked;
+        this.write = asked;
+        this.deadline = nodeClient.deadline(asked.timeout());
+        this.others = nodeClient.thread().others();
+    }
+
+    void setCheckResults(CombinedCheckResults received) {
+        checkResults = received;
+    }
+}

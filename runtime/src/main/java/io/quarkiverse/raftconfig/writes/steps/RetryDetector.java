@@ -1,0 +1,124 @@
+package io.quarkiverse.raftconfig.writes.steps;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.RaftConfigException;
+import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
+import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.properties.state.Cause;
+import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
+import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.writes.kinds.OutcomeDecoder;
+import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteContext;
+import io.quarkiverse.raftconfig.writes.model.WriteErrors;
+import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
+
+/**
+ * Recognizes a write whose idempotency key was used before, and finds its first result. Nothing is sent for it.
+ * <p>
+ * The state remembers a fingerprint of the first command. That is enough if the same write always gives the same command.
+ * Plans, approvals and some rollbacks depend on the state and the time, so their {@link WriteKind} looks in the history.
+ */
+record RetryDetector(RetryingNodeClient nodeClient) {
+
+    /** Ends a retry with its first result. It is not checked again, but the applications say who uses its values. */
+    CompletableFuture<CompletedWrite> answerRetry(PendingWrite pending, WriteContext context, Pipeline<CompletedWrite> next) {
+        Write write = pending.write;
+        CompletedWrite first = write.kind().sendsNothing(write) ? null : firstResult(write, context);
+        if (first == null) {
+            return next.run(pending, context);
+        }
+        return nodeClient
+                .askingOthers(() -> CheckRequest.ofUsage(nodeClient.node().state().revision(), first.names()), false, true,
+                        pending.deadline)
+                .thenAccept(pending::setCheckResults).thenApply(asked -> first);
+    }
+
+    /** A node with the token of one application has idempotency keys of its own, and does not see those of others. */
+    Write withScopedKey(Write write) {
+        TokenScope scope = nodeClient.node().scope();
+        String key = write.transaction().idempotencyKey();
+        return scope == null || key == null ? write : write.with(write.transaction().withKey(scope.keyOf(key)));
+    }
+
+    /**
+     * Null if the key is new, or has expired.
+     *
+     * @throws RaftConfigException if the first write was rejected, or was another write
+     */
+    @Nullable
+    CompletedWrite firstResult(Write write, WriteContext whole) {
+        PublishedState.Earlier earlier = whole.firstAttempt(write);
+        if (earlier == null) {
+            return null;
+        }
+        WriteContext context = whole.narrowedTo(write);
+        CompletedWrite first = byFingerprint(write, earlier.revision(), context);
+        boolean dependsOnState = !write.kind().listsChanges() || !write.schedule().isNow();
+        if (first == null && dependsOnState && earlier.hasFailed()) {
+            throw new RevisionMismatch(Outcome.WHOLE_STATE, context.stored().revision());
+        } else if (first == null && dependsOnState && earlier.revision() > 0) {
+            first = write.kind().findInHistory(write, earlier.revision(), context);
+        }
+        if (first == null) {
+            throw WriteErrors.keyReused();
+        }
+        return first;
+    }
+
+    /**
+     * For an import whose changes can't be computed again, because the history no longer has the revision that it expects. It
+     * is a retry if its key has made the next one, or a later import whose condition may have held:
+     * the progress of webhooks and the writes of other applications fail no condition.
+     *
+     * @return the revision that its first attempt has made; null if it is not a retry
+     */
+    @Nullable
+    Long revisionOfFirstAttempt(Write write, WriteContext context) {
+        PublishedState.Earlier earlier = context.firstAttempt(write);
+        Transaction asked = write.transaction();
+        if (earlier == null || earlier.hasFailed() || earlier.revision() <= asked.expectedRevision()) {
+            return null;
+        }
+        long made = earlier.revision();
+        return made == asked.expectedRevision() + 1 || (isImport(made, context.visible())
+                && !context.stored().showsChangeBetween(asked.expectedRevision(), made, asked.expectedPrefix())) ? made : null;
+    }
+
+    /** False if neither the history nor a property shows what has made {@code revision}. */
+    private static boolean isImport(long revision, ClientVisibleState state) {
+        return Stream
+                .concat(state.newestFirst().filter(it -> it.revision() == revision).map(state::operationOf),
+                        state.table().properties().values().stream().filter(it -> it.revision() == revision)
+                                .map(state::operationOf))
+                .anyMatch(it -> it.kind() == Cause.Kind.IMPORT);
+    }
+
+    private @Nullable CompletedWrite byFingerprint(Write write, long revision, WriteContext context) {
+        ClientVisibleState state = context.visible();
+        // A follower adds its name to the author, which the fingerprint does not cover.
+        Revision made = revision < state.oldestRevision() ? null : state.findRevision(revision);
+        for (StampedCommand command : write.kind().firstCommands(write, revision, context)) {
+            Outcome outcome = context.stored().answerTo(context.stamped(made == null ? command : command.named(made.by())));
+            if (outcome != null) {
+                WriteErrors.throwIfRejected(outcome, command);
+                if (outcome instanceof Outcome.Applied applied && !applied.succeeded() && write.is(Write.Option.PROPOSED)) {
+                    throw WriteErrors.compareFailed((Transaction) command, applied);
+                }
+                return OutcomeDecoder.decode(write, outcome, context, state);
+            }
+        }
+        return null;
+    }
+}
