@@ -50,14 +50,14 @@ class ImportTest {
     }
 
     @Test
-    void listsASkippedSecretOnceAndSaysHowToOverwriteDrift() {
+    void listsASkippedSecretOnceAndSaysHowToWriteWhatOthersHaveChanged() {
         String response = """
                 {'revision':6,'changes':[],'skipped':[{'name':'%orders.key','reason':'is an expression'}],
                 'missingSecrets':['%orders.key'],'drift':[{'name':'%orders.a','kind':'REMOVED','revision':5}]}""";
         store.at("/import", json(response));
 
         assertThat(user.run("import", "-", "--app", "orders", "--yes").success()).containsOnlyOnce("key")
-                .contains("raft-config apply FILE --mode merge --skip refused --drift overwrite --app orders");
+                .contains("raft-config set NAME VALUE --app orders");
         assertThat(store.writes()).allSatisfy(it -> assertThat(it.headers().getFirst("Prefer")).contains("intent=add"));
     }
 

@@ -28,7 +28,7 @@ final class RequestFailureProbeProcessor {
     void probe(Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
         if (capabilities.isPresent(Capability.VERTX_HTTP)) {
             beans.produce(
-                    AdditionalBeanBuildItem.unremovableOf("io.quarkiverse.raftconfig.runtime.probes.RequestFailureProbe"));
+                    AdditionalBeanBuildItem.unremovableOf("io.quarkiverse.raftconfig.runtime.trial.RequestFailureProbe"));
         }
     }
 

@@ -216,7 +216,7 @@ class ArchitectureTest {
                         "org.jboss.resteasy.reactive.server.spi"));
         arrows.put(".health", and(List.of("org.eclipse.microprofile.health..", "io.smallrye.health..", MUTINY,
                 "jakarta.inject..", "jakarta.enterprise.."), "cluster.node", "cluster.ports", "raft", "runtime.settings"));
-        arrows.put(".runtime.probes",
+        arrows.put(".runtime.trial",
                 and(List.of("org.eclipse.microprofile.health..", "io.vertx.core..", "io.vertx.ext.web",
                         "io.quarkus.vertx.http.runtime.filters", "io.quarkus.runtime", "io.smallrye.health..", MUTINY,
                         "io.quarkus.arc..", "jakarta.."), "cluster.ports", "cluster.trial", "health"));
@@ -236,7 +236,7 @@ class ArchitectureTest {
                 "runtime.answer", "cluster.ask", "cluster.ask.model", "health", "tool");
         arrows.put(".runtime.boot", wiring);
         arrows.put(".runtime.telemetry", and(wiring, "runtime.boot"));
-        arrows.put(".runtime", and(wiring, "runtime.boot", "runtime.telemetry"));
+        arrows.put(".runtime", and(wiring, "runtime.boot", "runtime.telemetry", "runtime.trial"));
         return arrows;
     }
 
@@ -260,10 +260,10 @@ class ArchitectureTest {
     @Test
     void nobodyInterruptsAnother() {
         // given those that wait for a stage on the caller's thread, or for a fold, and set its flag again
-        Set<String> noteTheirOwn = Set.of(ROOT + ".runtime.EmbeddedNode", ROOT + ".runtime.NodeStart",
+        Set<String> noteTheirOwn = Set.of(ROOT + ".runtime.boot.EmbeddedNode", ROOT + ".runtime.boot.NodeStart",
                 ROOT + ".cluster.wire.VertxLoop",
                 ROOT + ".writes.client.BlockingConfigStore", ROOT + ".writes.client.BlockingWatch",
-                ROOT + ".cluster.disk.JournaledVolume",
+                ROOT + ".cluster.disk.mapdb.JournaledVolume",
                 ROOT + ".runtime.live.ConfigScopeContext",
                 // It interrupts a thread of its own, which runs a constructor of the application.
                 ROOT + ".runtime.live.ReloadCycle");

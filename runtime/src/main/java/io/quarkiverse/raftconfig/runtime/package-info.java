@@ -9,7 +9,7 @@
  * <li>{@code answer} answers what other nodes ask the application;
  * <li>{@code uses} knows who uses a name, and so the {@code effect} of a write;
  * <li>{@code live} reloads beans after a change;
- * <li>{@code probes} observes the application during a trial;
+ * <li>{@code trial} observes the application during a trial;
  * <li>{@code telemetry} has metrics and traces;
  * <li>{@code platform} gives new values to other extensions, and is the only package that knows their insides.
  * </ul>

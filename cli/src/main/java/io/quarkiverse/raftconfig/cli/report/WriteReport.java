@@ -74,10 +74,9 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
             // The response does not list these.
             rest.add(leftOut("Any values", "for other profiles, such as %dev. and %test., are not imported"));
             report.warnByReason("Keep these in the file", rest, WriteReport::subject, "reason", remedies);
-            report.add("To store the values of the file anyway",
+            report.add("To write one of these values anyway",
                     response.list("drift").stream().filter(it -> !it.text("kind").equals("OVERRIDDEN")).limit(1).toList(),
-                    it -> "  raft-config apply FILE --mode merge --skip refused --drift overwrite"
-                            + Shell.option("--store", store) + Shell.option("--app", application));
+                    it -> "  raft-config set NAME VALUE" + Shell.option("--store", store) + Shell.option("--app", application));
         }
         return report.lines();
     }

@@ -116,9 +116,14 @@ public record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLo
         return directory.toString();
     }
 
+    @SuppressWarnings("StreamResourceLeak") // The caller closes it.
+    private Stream<Path> files() throws IOException {
+        return withDescriptor(directory, () -> Files.list(directory));
+    }
+
     @Override
     public List<String> list() throws IOException {
-        try (Stream<Path> files = withDescriptor(directory, () -> Files.list(directory))) {
+        try (Stream<Path> files = files()) {
             return files.map(DirectoryDisk::nameOf).distinct().toList();
         }
     }
@@ -139,7 +144,7 @@ public record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLo
         if (Files.exists(file)) {
             return file;
         }
-        try (Stream<Path> files = withDescriptor(directory, () -> Files.list(directory))) {
+        try (Stream<Path> files = files()) {
             return files.filter(other -> nameOf(other).equals(name)).findFirst().orElse(file);
         }
     }
@@ -183,7 +188,7 @@ public record DirectoryDisk(Path directory, Set<OpenOption> opening, DirectoryLo
             try {
                 return opening.open();
             } catch (FileSystemException e) {
-                // Java has no type for EMFILE and ENFILE.
+                // Java has no type for EMFILE and ENFILE. With a translated text, this counts as a failed disk.
                 if (!String.valueOf(e.getReason()).startsWith("Too many open files") || pauses == PAUSES_MAX) {
                     throw e;
                 } else if (pauses == 0) {

@@ -13,7 +13,8 @@ public record DegradedStatus(Cause cause, String reason) {
 
     public static final DegradedStatus OUT_OF_MEMORY = new DegradedStatus(Cause.FAILURE, "the process has run out of memory");
     public static final DegradedStatus DATA_DELETED = new DegradedStatus(Cause.DELETED,
-            "its data directory, or a file in it, was deleted. Only this process still has its values");
+            "its data directory, or a file in it, was deleted. If no other member has the data, run "
+                    + "raft-config backup --local FILE before you restart it");
 
     /** What an operator can do depends on it. */
     public enum Cause {

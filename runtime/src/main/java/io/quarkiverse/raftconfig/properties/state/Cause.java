@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record Cause(Kind kind, Map<Detail, String> details, @Nullable Cause of) {
 
     public static final Cause CHANGE = of(Kind.CHANGE);
-    /** The nodes of feature level 9 that were released first know so many details, and reject a cause with any other. */
+    /** Release 3a6412a8 knows this many details, and rejects a cause with any other. */
     public static final int FIRST_DETAILS = 9;
 
     public enum Kind {

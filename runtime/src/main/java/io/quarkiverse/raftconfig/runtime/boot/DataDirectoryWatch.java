@@ -14,7 +14,7 @@ record DataDirectoryWatch(EmbeddedNode embedded, RaftNode member, RaftStore stor
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
-    /** Checks until the node stops, or is degraded. */
+    /** Checks until the node stops or a file is missing. */
     void start() {
         checkLater(false);
     }

@@ -22,8 +22,8 @@ import io.quarkiverse.raftconfig.writes.model.WritePolicy;
 
 /**
  * The adapter for clients that don't state their intent, and the only place that guesses one. Released versions of the command
- * and the console send an undo as a transaction, and a member gets the undo of a follower in that form. Such a transaction
- * counts as an undo if the history shows that it restores exactly what the last revision of its properties has changed.
+ * and the console send an undo as a transaction. So does the Java API, and a member gets the undo of a follower in that form.
+ * It counts as an undo if the history shows that it restores exactly what the last revision of its properties has changed.
  */
 public final class UndoByTransaction extends ListedChangesWrite {
     static final WriteKind KIND = new UndoByTransaction();

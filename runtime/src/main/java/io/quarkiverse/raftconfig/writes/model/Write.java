@@ -74,20 +74,17 @@ public record Write(Origin origin, WriteKind kind, Cause intent, Transaction tra
 
     public Write scheduled(WriteSchedule newSchedule) {
         return new Write(origin, kind, intent, transaction, internal, newSchedule, trial, rights, importSafeguards, options,
-                choices,
-                timeout);
+                choices, timeout);
     }
 
     public Write tried(@Nullable TrialBeforeWrite newTrial) {
         return new Write(origin, kind, intent, transaction, internal, schedule, newTrial, rights, importSafeguards, options,
-                choices,
-                timeout);
+                choices, timeout);
     }
 
     public Write limitedTo(WriteRights newRights) {
         return new Write(origin, kind, intent, transaction, internal, schedule, trial, newRights, importSafeguards, options,
-                choices,
-                timeout);
+                choices, timeout);
     }
 
     public Write withImportSafeguards(ImportSafeguards newSafeguards) {
@@ -123,14 +120,12 @@ public record Write(Origin origin, WriteKind kind, Cause intent, Transaction tra
 
     public Write with(Transaction newTransaction) {
         return new Write(origin, kind, intent, newTransaction, internal, schedule, trial, rights, importSafeguards, options,
-                choices,
-                timeout);
+                choices, timeout);
     }
 
     public Write as(WriteKind newKind) {
         return new Write(origin, newKind, intent, transaction, internal, schedule, trial, rights, importSafeguards, options,
-                choices,
-                timeout);
+                choices, timeout);
     }
 
     public Write intending(Cause newIntent) {

@@ -105,7 +105,7 @@ public final class DriftSearch {
                         new ImportDrift.Author(plan.revision(), plan.by(), plan.at(), plan.comment())));
             } else if (present == null) {
                 absent.add(name);
-            } else if (!isOfSource(present) && present.revision() > marks.source.exportedAt()) {
+            } else if (!isOfSource(present) && !isInFile(present.revision())) {
                 found.add(new ImportDrift(name, ImportDrift.Kind.WRITTEN,
                         new ImportDrift.Author(present.revision(), present.modifiedBy(), present.modifiedAt(),
                                 present.comment())));
@@ -159,13 +159,18 @@ public final class DriftSearch {
         return found;
     }
 
+    /** An export of a revision that the store lacks is from before a restore, so its numbers mean other changes. */
+    private boolean isInFile(long revision) {
+        return revision <= marks.source.exportedAt() && marks.source.exportedAt() <= marks.state.revision();
+    }
+
     /**
-     * Whether the caller means to add what {@code removal} has removed: the file was exported after it, or it has only taken
-     * back an earlier attempt. A pipeline must not repeat what people have taken back, so that needs the intent to add.
+     * Whether the file may add a removed property again. It may if it was exported after the removal. An import that only adds
+     * also may after an undo or a rollback. Others may not, because a pipeline would repeat what people have taken back.
      */
     private boolean isMeant(Revision removal) {
         Cause.Kind kind = marks.state.operationOf(removal).kind();
-        return removal.revision() <= marks.source.exportedAt()
+        return isInFile(removal.revision())
                 || (marks.source.onlyAdds() && (kind == Cause.Kind.UNDO || kind == Cause.Kind.ROLLBACK));
     }
 }

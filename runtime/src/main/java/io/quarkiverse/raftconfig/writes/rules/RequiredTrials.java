@@ -107,7 +107,9 @@ public record RequiredTrials(WriteValidator validator) {
         if (kind == Cause.Kind.UNDO || kind == Cause.Kind.ROLLBACK) {
             return false;
         }
-        return write.intent().kind() == Cause.Kind.UNDO
+        boolean undoesLastChange = write.intent().kind() == Cause.Kind.UNDO
+                && (last == null || last.revision() <= write.intent().number(Cause.Detail.REVISION));
+        return undoesLastChange
                 || (isCompared && last != null && Objects.equals(value, valueOf(last.changes().get(0).before())));
     }
 

@@ -1,5 +1,5 @@
 /**
- * The code of each {@code WriteRule}. Start reading at {@link RuleChecks}. A rule checks a write, and never changes it.
+ * The code of each {@code WriteRule}. Start reading at {@link RuleChecks}.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.writes.rules;

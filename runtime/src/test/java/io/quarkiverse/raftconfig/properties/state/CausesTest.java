@@ -327,7 +327,7 @@ class CausesTest {
 
         assertThat(StateReader.read("cause", sent, Cause::readFrom))
                 .isEqualTo(Cause.of(Kind.IMPORT).with(Detail.SOURCE, "a.yaml").proposed());
-        assertThat(Detail.values()[Cause.FIRST_DETAILS - 1]).isEqualTo(Detail.ACCEPTED);
+        assertThat(List.of(Detail.values()).subList(0, Cause.FIRST_DETAILS)).endsWith(Detail.ACCEPTED);
     }
 
     @Test

@@ -98,7 +98,7 @@ class FollowerLogTest {
 
         // then the follower confirms that revision only with the new values
         await().atMost(ONE_MINUTE).until(() -> restored.node().awaitOnFollowers(2, 5_000).toCompletableFuture().join(),
-                awaited -> awaited.followers() == 1 && awaited.behind() == 0);
+                awaited -> awaited.followers() == 1 && awaited.behind() == 0 && awaited.lost() == 0);
         assertThat(follower.node().state().properties()).containsOnlyKeys("kept", "new");
         awaitLine("RAFTCFG01263", "revision 3", "revision 2");
     }

@@ -31,8 +31,8 @@ class IntentsTest {
     void aChangeBackGetsTheChecksOfNewValues() {
         // given the first value of a property without which the shop does not start
         long named = revisionOf(put(Installation.REQUIRED, "Shop"));
-        String removal = "{'compare': [{'name': 'shop.name', 'revision': %d}], 'success': [{'name': 'shop.name', 'value': null}]}"
-                .formatted(named);
+        String removal = "{'compare': [{'name': 'shop.name', 'revision': " + named
+                + "}], 'success': [{'name': 'shop.name', 'value': null}]}";
 
         // then only an undo may remove it
         assertThat(answerTo(posting("transactions", removal).header("Prefer", "intent=change"))).contains("422",
@@ -52,6 +52,16 @@ class IntentsTest {
         // then
         assertThat(answerTo(put("shop.limit", 666))).contains("trial-required");
         assertThat(answerTo(transaction("shop.limit", back, "666"))).contains("trial-required");
+        assertThat(answerTo(undo(back))).contains("trial-required");
+    }
+
+    @Test
+    void laterChangesDoNotFreeTheUndoOfAnUndoFromItsTrial() {
+        installation = new Installation(Safeguard.TRIED);
+        long back = revisionOf(undo(revisionOf(put("shop.limit", 666).inEmergency())));
+        send(put("shop.limit", 1).inEmergency());
+        send(new Exchange("DELETE", "properties/shop.limit"));
+
         assertThat(answerTo(undo(back))).contains("trial-required");
     }
 

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.it.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -64,7 +65,7 @@ class ConsoleHistoryIT {
         // then one revision has taken back both
         assertThat(alice.value()).hasValue("blue");
         alice.go("History");
-        assertThat(newest(alice).getByText("Undo of revision")).hasCount(1);
+        assertThat(newest(alice).getByText(Pattern.compile("Undo (of )?revision"))).hasCount(1);
         assertThat(newest(alice)).containsText("relay.password");
     }
 

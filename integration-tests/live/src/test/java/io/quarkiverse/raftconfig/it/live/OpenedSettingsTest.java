@@ -34,7 +34,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.agroal.api.AgroalDataSource;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
 import io.quarkiverse.raftconfig.runtime.platform.CredentialsTrialProbe;
-import io.quarkiverse.raftconfig.runtime.probes.ReadinessTrialProbe;
+import io.quarkiverse.raftconfig.runtime.trial.ReadinessTrialProbe;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.arc.Arc;
 import io.quarkus.test.junit.QuarkusTest;

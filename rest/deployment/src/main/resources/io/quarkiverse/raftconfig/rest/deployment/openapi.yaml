@@ -1038,7 +1038,7 @@ paths:
         file replaces the whole list. Secrets that are missing from the file, or have no value or an empty one there, are kept. A
         file is rejected if it is not configuration, such as an error response, or if it has no value that can be imported, unless it
         is `{}`. The encoding is that of the byte order mark, else that of `Content-Type`, else UTF-8. If `Accept` has only
-        `text/plain`, the response is plain text, also if the file is rejected. With `source`, the header `Prefer` can say more.
+        `text/plain`, the response is plain text, also if the file is rejected. With `source`, the header `Prefer` takes two values.
         With `exported=42`, the file is an edited export of that revision, so earlier changes are no drift. With `intent=add`, names
         for which the application gets a shared value are rejected, and removals by an undo or a rollback are no drift.
       parameters:

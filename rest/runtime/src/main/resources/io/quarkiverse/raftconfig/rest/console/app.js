@@ -328,7 +328,7 @@ export class App {
     saved(revision, names, isUndoable) {
         const what = names.length === 1 ? names[0] : t('count', { n: names.length });
         const undo = async () => {
-            const made = await this.api.write('POST', 'undos', { body: { revision, comment: t('undoOf', { revision }) } });
+            const made = await this.api.write('POST', 'undos', { body: { revision } });
             const { old, value, masked, oldMasked } = made.changes?.[0] ?? { masked: true };
             const isShown = names.length === 1 && !masked && !oldMasked;
             const difference = `${what}: ${old ?? t('notSet')} → ${value ?? t('notSet')}`;

@@ -65,6 +65,15 @@ export function rollbackComment(toRevision, why) {
 }
 
 /**
+ * The comment that the store gives to an undo without one.
+ *
+ * @param {number} revision
+ */
+export function undoComment(revision) {
+    return `Undo of revision ${revision}`;
+}
+
+/**
  * The comment of a revision, without the words that only repeat the mark of a rollback or an undo.
  *
  * @param {{ comment: string | null, cause?: Cause }} made
@@ -76,7 +85,7 @@ export function shownComment({ comment, cause }) {
     }
     // An approval or an exemption may stand in front of these words.
     const { kind, revision = 0 } = operation;
-    const repeated = kind === 'undo' ? `Undo of revision ${revision}` : rollbackComment(revision);
+    const repeated = kind === 'undo' ? undoComment(revision) : rollbackComment(revision);
     const rest = comment.split(': ').filter((part) => part !== repeated);
     return rest.join(': ') || null;
 }

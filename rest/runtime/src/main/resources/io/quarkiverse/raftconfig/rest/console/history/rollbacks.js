@@ -7,7 +7,7 @@ import { withoutPrefix } from '../model/names.js';
 import { Part } from '../part.js';
 import { visible } from '../widgets/hidden-characters.js';
 import { problem, some } from '../widgets/labels.js';
-import { rollbackComment } from './causes.js';
+import { rollbackComment, undoComment } from './causes.js';
 
 /**
  * @typedef {import('../widgets/change-list.js').Change} Change
@@ -23,7 +23,7 @@ export class Rollbacks extends Part {
      */
     async undo(revision) {
         const { api, frame, plans, review } = this.app;
-        const wording = { title: t('undoTitle', { revision }), action: t('undo'), comment: t('undoOf', { revision }) };
+        const wording = { title: t('undoTitle', { revision }), action: t('undo'), comment: undoComment(revision) };
         /** @type {import('../changes/review-dialog.js').Plan['apply']} */
         const apply = async (comment, { skipsApproval }) => {
             const query = { approval: skipsApproval ? 'none' : undefined };

@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.runtime.probes;
+package io.quarkiverse.raftconfig.runtime.trial;
 
 import java.util.Objects;
 import java.util.logging.Handler;

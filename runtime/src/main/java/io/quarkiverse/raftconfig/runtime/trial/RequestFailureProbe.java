@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.runtime.probes;
+package io.quarkiverse.raftconfig.runtime.trial;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
