@@ -42,7 +42,7 @@ class StagesTest {
 
     @Test
     void contributorsFindEachPart() throws IOException {
-        String page = Files.readString(ROOT.resolve("CONTRIBUTING.md"));
+        String page = Files.readString(ROOT.resolve("docs/contributing/running-tests.md"));
         String section = page.substring(page.indexOf("## Stages"), page.indexOf("## Run single"));
 
         assertThat(find("(?m)^\\|[^|]*\\| `([a-z0-9-]+)` \\|", section)).isEqualTo(partsOfStages());
