@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.health.Checks;
 import io.quarkiverse.raftconfig.messages.Logged;
 import io.quarkiverse.raftconfig.raft.Role;
@@ -87,7 +88,7 @@ class OutageTest {
         assertThat(members.member("a").takeSnapshot(10_000)).failsWithin(ONE_MINUTE);
 
         // then only the health of the store is down
-        await().atMost(ONE_MINUTE).until(() -> Checks.store(member).equals("the data directory can't be written"));
+        await().atMost(ONE_MINUTE).until(() -> Checks.store(member).equals(DegradedStatus.DATA_DELETED.reason()));
         assertThat(Checks.ready(member)).isEqualTo(Checks.UP);
     }
 

@@ -209,6 +209,8 @@ final class Visitor {
         if (failure != null) {
             screenshot(Path.of("target", "failures", failure.replaceAll("\\W+", "-") + ".png"));
         }
+        // The handler of a route would fail for a request that arrives while the page closes.
+        context.pages().forEach(Page::unrouteAll);
         context.close();
         Assertions.assertThat(errors).as("errors of scripts").isEmpty();
     }

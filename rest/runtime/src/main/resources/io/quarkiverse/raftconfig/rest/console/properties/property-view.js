@@ -312,7 +312,7 @@ export class PropertyView extends Part {
             ${flagControls(this.app, name, edit)}
             <div class="field">
                 <label for="value">${t('value')}</label> ${keyed(name, valueField(this.app, name, edit))}
-                ${draft?.isInvalid ? html`<span class="wrong" role="alert">${draft.problem}</span>` : nothing}
+                <span class="wrong">${draft?.isInvalid ? html`<span role="alert">${draft.problem}</span>` : nothing}</span>
             </div>
             ${secretField(this.app, property)}
             ${!draft && property.value && hasHidden(property.value)
