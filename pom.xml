@@ -864,7 +864,7 @@
             </build>
         </profile>
         <profile>
-            <!-- The newest LTS line of Quarkus 3, as it was tested: see "Other versions of Quarkus" in CONTRIBUTING.md. -->
+            <!-- The newest LTS line of Quarkus 3, as it was tested: see "Other versions of Quarkus" in docs/contributing/running-tests.md. -->
             <id>newer-quarkus</id>
             <properties>
                 <quarkus.version>3.40.2</quarkus.version>

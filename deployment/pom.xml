@@ -197,7 +197,7 @@
                                 <id>default-test</id>
                                 <configuration>
                                     <excludes combine.children="append">
-                                        <!-- It needs an artifact that we could not resolve: see CONTRIBUTING.md. -->
+                                        <!-- It needs an artifact that we could not resolve: see docs/contributing/running-tests.md. -->
                                         <exclude>**/KubernetesTargetsTest.java</exclude>
                                     </excludes>
                                 </configuration>

@@ -1,4 +1,4 @@
-# Publishes the tag that release-prepare.yml has pushed: see "Release" in CONTRIBUTING.md.
+# Publishes the tag that release-prepare.yml has pushed: see docs/contributing/releasing.md.
 name: Release
 
 on:

@@ -177,7 +177,7 @@
                                 <id>default-test</id>
                                 <configuration>
                                     <excludes combine.children="append">
-                                        <!-- They need artifacts that we could not resolve: see CONTRIBUTING.md. -->
+                                        <!-- They need artifacts that we could not resolve: see docs/contributing/running-tests.md. -->
                                         <exclude>**/AdminBeside*Test.java</exclude>
                                         <exclude>**/ApprovalsTest.java</exclude>
                                         <exclude>**/ConsoleLoginTest.java</exclude>

@@ -1,5 +1,5 @@
 {{/*
-The name of the store. Unlike in other charts, it is by default that of the release alone (ADR 0124). The name of a CronJob has at
+The name of the store. Unlike in other charts, it is by default that of the release alone (docs/design/packaging.md). The name of a CronJob has at
 most 52 characters, and the name of a Service must begin with a letter.
 */}}
 {{- define "raft-config.storeName" -}}

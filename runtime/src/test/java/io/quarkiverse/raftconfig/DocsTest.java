@@ -45,7 +45,7 @@ class DocsTest {
         Path docs = ROOT.resolve("docs");
         List<Path> listed = find(LINK, docs.resolve("README.md")).stream().map(link -> docs.resolve(link.group(1))).toList();
 
-        assertThat(pages()).filteredOn(page -> page.startsWith(docs) && !page.startsWith(docs.resolve("adr")))
+        assertThat(pages()).filteredOn(page -> page.startsWith(docs) && !page.startsWith(docs.resolve("design")))
                 .filteredOn(page -> !page.endsWith("README.md")).isSubsetOf(listed);
     }
 

@@ -136,7 +136,7 @@ class PromisesTest {
             return;
         }
         assertThat(added)
-                .as("These are new. Add them to %s with -Draft.promises=write, see CONTRIBUTING.md. They stay from then on",
+                .as("These are new. Add them to %s with -Draft.promises=write, see docs/contributing/running-tests.md",
                         file)
                 .isEmpty();
     }

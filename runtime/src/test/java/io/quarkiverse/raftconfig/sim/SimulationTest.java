@@ -20,7 +20,7 @@ import io.quarkiverse.raftconfig.OtherJvm;
 
 /**
  * Runs whole clusters under faults, seed after seed. A failure names the seed, reduces it to the faults that matter, and
- * says how to repeat it. {@code CONTRIBUTING.md} has the properties that extend the search.
+ * says how to repeat it. {@code docs/contributing/running-tests.md} has the properties that extend the search.
  */
 class SimulationTest {
     private static final int SEEDS = 40;

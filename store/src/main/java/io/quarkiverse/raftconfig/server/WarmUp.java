@@ -28,7 +28,7 @@ import io.vertx.core.http.HttpServerOptions;
 
 /**
  * Sends dry runs of a write to the HTTP port of this member, and keeps the member from being ready meanwhile. So the JVM loads
- * and compiles most code of a write while the other members still get the requests (ADR 0135).
+ * and compiles most code of a write while the other members still get the requests (docs/design/packaging.md).
  * <p>
  * A dry run is neither stored nor audited. Its name belongs to the store's own application, so no service is asked about it.
  */

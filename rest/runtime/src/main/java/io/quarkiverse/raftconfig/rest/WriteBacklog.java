@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 /**
  * The writes that the HTTP API of one node has begun and not ended yet. The node is <i>overloaded</i> while many of them
  * are late, whatever they wait for. Then it admits a write only if its caller has less than an equal share in progress. That
- * limits the work that competes with heartbeats and health checks (ADR 0135). Thread-safe.
+ * limits the work that competes with heartbeats and health checks (docs/design/http-api.md). Thread-safe.
  */
 final class WriteBacklog {
     /** A single caller with at most so many connections is never rejected. */

@@ -23,7 +23,8 @@ import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /**
- * What a member knows about the starts of all applications (ADR 0120). It passes each report on to the other members until they
+ * What a member knows about the starts of all applications (docs/design/checks.md). It passes each report on to the other
+ * members until they
  * have acknowledged it. So all members give the same answer, even after a restart. Thread-safe.
  */
 public final class StartReports {

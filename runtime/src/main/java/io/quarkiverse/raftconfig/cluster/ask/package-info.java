@@ -1,5 +1,5 @@
 /**
- * How a member asks the applications on all nodes about values (ADR 0091). Start reading at
+ * How a member asks the applications on all nodes about values (docs/design/checks.md). Start reading at
  * {@link RunningApplications#check}.
  * The other side is {@code runtime.answer.LocalApplication}.
  *

@@ -17,7 +17,8 @@ import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart.Outcome;
 
 /**
- * The last good start of each application, and the starts after it (ADR 0120). Tables that get the same reports are equal,
+ * The last good start of each application, and the starts after it (docs/design/checks.md). Tables that get the same reports
+ * are equal,
  * whatever the order of the reports, and however often each one arrives. Not thread-safe.
  */
 public final class StartTable {

@@ -12,7 +12,8 @@ import io.quarkiverse.raftconfig.cluster.follow.TrialEvidence.Period;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 
 /**
- * Compares the errors that each logger of an instance logs during a trial with those of the hour before it (ADR 0136). A job
+ * Compares the errors that each logger of an instance logs during a trial with those of the hour before it
+ * (docs/design/safe-changes.md). A job
  * fails only every few seconds, so the short time for which requests are observed could not show that this is new. It compares
  * the seconds with errors, because one cause often logs many. Not thread-safe.
  */

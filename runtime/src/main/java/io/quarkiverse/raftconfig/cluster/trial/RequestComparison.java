@@ -13,8 +13,8 @@ import io.quarkiverse.raftconfig.cluster.trial.RouteComparison.Outcomes;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 
 /**
- * Compares the HTTP requests of an instance during one trial with those before it, for each route and for all together (ADR
- * 0136). Its memory depends neither on the number of requests nor on the duration. Not thread-safe.
+ * Compares the HTTP requests of an instance during one trial with those before it, for each route and for all together (
+ * docs/design/safe-changes.md). Its memory depends neither on the number of requests nor on the duration. Not thread-safe.
  */
 public final class RequestComparison {
     /** The route of the requests that match no template, and of those beyond {@link #ROUTES_MAX}. */

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.cluster.trial;
 
-/** Fisher's exact test, one-sided, and the level at which a trial applies it (ADR 0136). */
+/** Fisher's exact test, one-sided, and the level at which a trial applies it (docs/design/safe-changes.md). */
 final class Significance {
     /** Below this probability, an instance is probably worse. */
     static final double SUSPICION = 0.02;

@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
- * Decides what is secret, for writes, imports, exports and responses (ADR 0128). Thread-safe.
+ * Decides what is secret, for writes, imports, exports and responses (docs/design/security.md). Thread-safe.
  *
  * <ul>
  * <li>A value <b>in the store</b> is secret if it is encrypted, or if the {@link NameRules} say so: {@link #isStoredSecret}.

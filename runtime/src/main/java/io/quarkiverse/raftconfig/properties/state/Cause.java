@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operation that has made a revision (ADR 0126). The node that takes a write sets it, so no comment can imitate it.
+ * The operation that has made a revision (docs/design/state.md). The node that takes a write sets it, so no comment can imitate
+ * it.
  * <p>
  * The bytes have the position of a {@link Kind} and of a {@link Detail} in its enum. So add new constants only at the end.
  * A reader skips a detail that it does not know, but rejects an unknown kind.

@@ -15,7 +15,8 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * A kind of stored record. The state keeps all records in its table of properties, and the name of a record says which kind it
- * is. Each subclass recognizes its own names, and declares how the rest of the product treats them (ADR 0127). The names of all
+ * is. Each subclass recognizes its own names, and declares how the rest of the product treats them (docs/design/state.md). The
+ * names of all
  * kinds but properties are <i>internal</i>. The declarations are part of the format.
  */
 public abstract sealed class RecordKind permits RecordKind.PropertyKind, Plan.PlanKind, Proposal.ProposalKind,

@@ -16,7 +16,8 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.SecretNames;
 
 /**
- * Remembers which names are secret, also after their values and their history are gone (ADR 0119). An encrypted value marks its
+ * Remembers which names are secret, also after their values and their history are gone (docs/design/security.md). An encrypted
+ * value marks its
  * name as secret, and a write with {@code secret=false} marks it as readable. Nothing else changes a mark. Immutable.
  * <p>
  * A name without a mark of its own is secret if another form of it is. All forms have the same <i>stem</i>:

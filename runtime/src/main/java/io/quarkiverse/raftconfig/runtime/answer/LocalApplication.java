@@ -34,7 +34,8 @@ import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 
 /**
- * The application on this node, as other nodes ask it (ADR 0091). Thread-safe. {@link #evaluate} takes these steps, and
+ * The application on this node, as other nodes ask it (docs/design/checks.md). Thread-safe. {@link #evaluate} takes these
+ * steps, and
  * {@link CheckRequestEvaluator} has their code:
  *
  * <pre>

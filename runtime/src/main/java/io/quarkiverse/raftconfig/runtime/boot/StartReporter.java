@@ -24,7 +24,7 @@ import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.init.InitializationTaskRecorder;
 
-/** Decides how the start of the application has ended, and reports that to the store (ADR 0120). Thread-safe. */
+/** Decides how the start of the application has ended, and reports that to the store (docs/design/checks.md). Thread-safe. */
 public final class StartReporter {
     /** A start is good if the application still runs after this time. Some services connect to other systems late. */
     private static final Duration GOOD_AFTER = Duration.ofSeconds(30);

@@ -1,5 +1,6 @@
 /**
- * Beans and settings of other extensions that get new values while the application runs (ADR 0098). {@link ReloadScheduler} has
+ * Beans and settings of other extensions that get new values while the application runs (docs/design/live-values.md).
+ * {@link ReloadScheduler} has
  * the threads; {@link ConfigScopeContext} has the instances of the beans.
  */
 @NullMarked

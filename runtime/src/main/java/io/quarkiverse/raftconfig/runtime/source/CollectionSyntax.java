@@ -25,7 +25,8 @@ import io.quarkiverse.raftconfig.properties.state.ApplicationState;
  * map=a=1;b=2     map.a=1    map.b=2
  * </pre>
  *
- * If a state has both, the application sees the one that was written last (ADR 0062). At the same revision the elements win, as
+ * If a state has both, the application sees the one that was written last (docs/design/config-source.md). At the same revision
+ * the elements win, as
  * they do in SmallRye Config. A later whole hides the elements. Later elements hide the whole of a map only: SmallRye Config
  * takes the elements for a list anyway, and a read of a single value called {@code tags} must return it.
  *

@@ -19,7 +19,8 @@ import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;
 
 /**
- * The stored properties of an application with a name (ADR 0103). For {@code orders}, the first of these is read as {@code x}:
+ * The stored properties of an application with a name (docs/design/config-source.md). For {@code orders}, the first of these is
+ * read as {@code x}:
  *
  * <pre>
  * %prod.x or x   of a source with a higher ordinal

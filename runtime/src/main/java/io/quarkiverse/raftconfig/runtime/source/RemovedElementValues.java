@@ -24,7 +24,8 @@ import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.smallrye.config.SmallRyeConfig;
 
 /**
- * The last values of removed elements of lists and maps (ADR 0063). SmallRye Config caches the names of elements, and updates
+ * The last values of removed elements of lists and maps (docs/design/config-source.md). SmallRye Config caches the names of
+ * elements, and updates
  * them a moment after a change; a name without a value would fail the read of the whole list.
  *
  * <pre>

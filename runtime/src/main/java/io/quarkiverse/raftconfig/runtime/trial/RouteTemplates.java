@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.cluster.trial.RequestComparison;
 
 /**
  * Finds the template, in the syntax of Jakarta REST, that a path matches. Quarkus reveals its own match only in applications
- * with metrics or traces, and at a cost for each request (ADR 0136). Immutable.
+ * with metrics or traces, and at a cost for each request (docs/design/safe-changes.md). Immutable.
  */
 final class RouteTemplates {
     /** A client can send any word as the method. */

@@ -18,7 +18,8 @@ import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.SysPropConfigSource;
 
 /**
- * Finds the deployed values that one write replaces for the application on this node (ADR 0121). May block. Not thread-safe.
+ * Finds the deployed values that one write replaces for the application on this node (docs/design/imports.md). May block. Not
+ * thread-safe.
  */
 public final class ReplacedValueFinder {
     /** The ordinal of {@code config/application.properties} beside the application. Environment variables have a higher one. */

@@ -86,7 +86,7 @@ public final class CommandEncoder {
 
     /**
      * The same, but its durations begin now if it has secrets to encrypt. The state would rename their plans, and members of
-     * earlier versions could not decrypt them then (ADR 0094).
+     * earlier versions could not decrypt them then (docs/design/safe-changes.md).
      */
     public static Transaction withBegunDurations(Transaction command, Write write, WriteContext context) {
         Node node = context.node();

@@ -37,7 +37,7 @@ import io.quarkiverse.raftconfig.writes.model.WriteRights;
 
 /**
  * Takes back one revision, with its secrets and plans, and keeps the later ones. It takes back all of the revision or nothing,
- * unless its caller chooses a part (ADR 0129).
+ * unless its caller chooses a part (docs/design/writes.md).
  * <p>
  * Its command is a transaction that expects each property to be as the revision has left it. So it needs no feature level.
  */

@@ -9,7 +9,7 @@ import io.quarkiverse.raftconfig.properties.state.Cause.Detail;
 /**
  * Where an imported file comes from. The cause of the import names the source, and the state keeps that cause while a property
  * is from that revision. Such a property has the <em>mark</em> of the source. So the store knows which values are those of the
- * source, however short its history is (ADR 0099).
+ * source, however short its history is (docs/design/imports.md).
  *
  * @param name the same for all versions of the file, without blanks
  * @param commit the version of the file, without blanks; null if unknown

@@ -84,7 +84,7 @@ public enum WritePolicy {
         };
     }
 
-    /** What the other applications check (ADR 0091); null if they are not asked. */
+    /** What the other applications check (docs/design/checks.md); null if they are not asked. */
     public @Nullable Topic topic() {
         return topic;
     }

@@ -47,7 +47,7 @@ public enum WriteRule {
     REMOVALS(Stage.AFTER_READ),
     /** No other end is planned before a begin, and this node can read the values that an end restores. */
     PLANNABLE(Stage.AFTER_READ),
-    /** The application on this node could still start (ADR 0095). */
+    /** The application on this node could still start (docs/design/checks.md). */
     NEXT_START(Stage.AFTER_READ),
 
     /** It replaces no override in the deployment of another application, if its {@link ImportSafeguards} demand that. */

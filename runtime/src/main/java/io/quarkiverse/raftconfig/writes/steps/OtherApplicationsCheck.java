@@ -23,7 +23,10 @@ import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
 import io.smallrye.mutiny.Uni;
 
-/** Asks the other applications of the cluster whether they can use the new values, and could still start (ADR 0091). */
+/**
+ * Asks the other applications of the cluster whether they can use the new values, and could still start
+ * (docs/design/checks.md).
+ */
 record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator validator, RuleStages rules) {
 
     /** Asks them, and checks the rules that need their check results. */

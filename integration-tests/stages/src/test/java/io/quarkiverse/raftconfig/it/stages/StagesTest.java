@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 import org.junit.jupiter.api.Test;
 
-/** The scripts, the POM and the manual name the same parts (ADR 0117). */
+/** The scripts, the POM and the manual name the same parts (docs/design/packaging.md). */
 class StagesTest {
     private static final Path ROOT = Path.of("../..");
     private static final Set<Path> NO_SOURCES = Set.of(Path.of("target"), Path.of("node_modules"), Path.of(".git"));

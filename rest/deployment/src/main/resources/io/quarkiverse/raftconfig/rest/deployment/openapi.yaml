@@ -1,7 +1,7 @@
 # The HTTP API. ApiDocument adds it to the OpenAPI document of an application that has quarkus-smallrye-openapi.
 #
 # The names of operations, components and tags begin with the name of this extension, to avoid conflicts with those of the
-# application. docs/reference/http-api.md is generated from this file: see CONTRIBUTING.md.
+# application. docs/reference/http-api.md is generated from this file: see docs/contributing/running-tests.md.
 openapi: 3.1.0
 info:
   title: Quarkus Raft Config

@@ -26,7 +26,8 @@ import io.restassured.path.json.JsonPath;
 import io.smallrye.config.ConfigValue;
 
 /**
- * Imports configuration files of other projects, which are not part of this repository, with one command each. CONTRIBUTING.md
+ * Imports configuration files of other projects, which are not part of this repository, with one command each.
+ * docs/contributing/running-tests.md
  * has the command that runs this test.
  */
 @EnabledIfSystemProperty(named = "raft.public-files", matches = ".+", disabledReason = "runs by hand, with -Draft.public-files=DIR")

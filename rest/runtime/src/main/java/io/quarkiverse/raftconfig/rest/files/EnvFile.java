@@ -13,7 +13,8 @@ import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
 /**
- * Reads {@code .env} files as Quarkus does: as {@code .properties} files, with {@link DollarEscapes} (ADR 0072). Shells and
+ * Reads {@code .env} files as Quarkus does: as {@code .properties} files, with {@link DollarEscapes} (docs/design/imports.md).
+ * Shells and
  * Docker Compose read such files too, so each line is looked at first:
  *
  * <pre>

@@ -23,7 +23,8 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
 /**
- * A flagd file. Its flags share evaluators and metadata, but a stored flag depends on no other property (ADR 0106). So an
+ * A flagd file. Its flags share evaluators and metadata, but a stored flag depends on no other property
+ * (docs/design/config-source.md). So an
  * import copies them into each flag, and an export collects the evaluators again.
  */
 public final class FlagdFile {

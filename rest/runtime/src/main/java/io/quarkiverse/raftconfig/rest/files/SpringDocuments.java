@@ -22,7 +22,7 @@ import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
 /**
  * The documents of one file. In a file of Spring Boot, a document can be for some profiles only. Its values must not reach the
- * others, and a later document overrides them (ADR 0072).
+ * others, and a later document overrides them (docs/design/imports.md).
  */
 final class SpringDocuments {
     private static final Pattern PROFILES = Pattern.compile("spring\\.config\\.activate\\.on[-_]?profile(\\[\\d+])?");

@@ -24,7 +24,8 @@ import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 
 /**
  * Reads the properties of a YAML or JSON file from its tree of nodes. The name of a property is the path to its value:
- * {@code a.b[0].c}. The result is the same as that of SmallRye Config's {@code YamlConfigSource} (ADR 0072), with two
+ * {@code a.b[0].c}. The result is the same as that of SmallRye Config's {@code YamlConfigSource} (docs/design/imports.md), with
+ * two
  * exceptions. That class also returns each list as one value with commas, which would be a second property in the store. And
  * it puts quotes around every key with a dot. Here, a key that already has quotes is unchanged, and a key on the first level
  * is a whole name, as in exports of version 0.1.0.

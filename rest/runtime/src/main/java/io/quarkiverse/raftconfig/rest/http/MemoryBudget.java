@@ -10,7 +10,7 @@ import io.vertx.ext.web.RoutingContext;
 
 /**
  * The memory that the large requests of one node share: a quarter of its heap. Logins and applications share it by the same
- * rule as watches. Each request counts its part in a {@link MemoryClaim} (ADR 0125). Thread-safe.
+ * rule as watches. Each request counts its part in a {@link MemoryClaim} (docs/design/http-api.md). Thread-safe.
  */
 public final class MemoryBudget {
     private static final String KEY = MemoryClaim.class.getName();

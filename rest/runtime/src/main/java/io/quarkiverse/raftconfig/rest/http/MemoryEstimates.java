@@ -16,7 +16,7 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * How many bytes of heap the parts of a request take at its peak, with all their copies. The figures are rounded up from the
- * live heap of the ready-made store during single requests (ADR 0125).
+ * live heap of the ready-made store during single requests (docs/design/http-api.md).
  */
 public final class MemoryEstimates {
     /** A key, a value, a list or a mapping in the tree of a file. */

@@ -20,7 +20,7 @@ import io.smallrye.mutiny.Uni;
 
 /**
  * Finds the values of a file that would replace what somebody has overridden for a deployment, such as in a mounted
- * {@code config/application.properties}. They are drift (ADR 0121).
+ * {@code config/application.properties}. They are drift (docs/design/imports.md).
  *
  * @param build of the application on this node
  */

@@ -166,7 +166,7 @@ class SameAsQuarkusTest {
         }
     }
 
-    /** Reads files of other projects. CONTRIBUTING.md shows how to run this. */
+    /** Reads files of other projects. docs/contributing/running-tests.md shows how to run this. */
     @Test
     @EnabledIfSystemProperty(named = "raft.public-files", matches = ".+", disabledReason = "runs by hand, with -Draft.public-files=DIR")
     void readsPublicFilesLikeQuarkus() throws IOException {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.properties.name.SourceNames;
 
 /**
- * The deployed value that an application uses now, and that a write replaces (ADR 0121).
+ * The deployed value that an application uses now, and that a write replaces (docs/design/imports.md).
  *
  * @param value null if it is hidden, or too long to be sent
  * @param source for people: the name of a file, or of another config source

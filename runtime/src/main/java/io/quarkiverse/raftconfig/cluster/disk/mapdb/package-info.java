@@ -1,6 +1,6 @@
 /**
  * The durable log: MapDB on a custom volume whose {@code sync} is atomic, and snapshot files. No other package uses MapDB,
- * and this one stores only byte arrays in it: no object is ever serialized. ADR 0020 has the reasons,
+ * and this one stores only byte arrays in it: no object is ever serialized. docs/design/node.md has the reasons,
  * {@code docs/formats.md} describes the bytes.
  * <p>
  * Start reading at {@link MapDbRaftStore}. Below it, {@link JournaledVolume} keeps a {@link VolumeImage} of the store in

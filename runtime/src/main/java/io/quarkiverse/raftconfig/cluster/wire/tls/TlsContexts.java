@@ -48,7 +48,7 @@ public final class TlsContexts {
     private static final String VERSION = "TLSv1.3";
     /**
      * Used if both JVMs allow it. AES is fast only in code of the optimizing compiler, which a JVM lacks after its start, and
-     * always in the image of the store. Without that code, AES takes five times as long (ADR 0135).
+     * always in the image of the store. Without that code, AES takes five times as long (docs/design/connections.md).
      */
     private static final String PREFERRED_CIPHER = "TLS_CHACHA20_POLY1305_SHA256";
     /** The protocol between peers (ALPN). */
