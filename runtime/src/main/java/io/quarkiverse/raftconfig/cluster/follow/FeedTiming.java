@@ -13,8 +13,11 @@ public final class FeedTiming {
 
     /** A follower skips ahead if its link delays the changes for so long. */
     static final long BACKLOG_MILLIS_MAX = 7_000;
-    /** How long a standby link may take to answer before the follower also dials. The delay is random, up to twice as long. */
-    static final long STANDBY_ANSWER_MILLIS = 300;
+    /**
+     * How long a standby link may take to answer before the follower also dials. The delay is random, up to twice as long. With
+     * a shorter one, a source that is busy with a thousand new followers would get their handshakes too.
+     */
+    static final long STANDBY_ANSWER_MILLIS = 700;
     /** The longest time between two reports. A source closes a link that is silent for {@link #AGE_MILLIS_MAX}. */
     static final long REPORT_MILLIS_MAX = 7_000;
 

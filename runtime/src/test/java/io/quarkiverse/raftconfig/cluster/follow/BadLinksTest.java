@@ -49,7 +49,7 @@ class BadLinksTest {
     }
 
     @Test
-    void aFollowerWithADeadStandbyLinkHasASourceWithinASecondOfAKill() {
+    void aFollowerWithADeadStandbyLinkHasASourceWithinTwoSecondsOfAKill() {
         // given
         start();
         Node source = Objects.requireNonNull(follower.source());
@@ -58,7 +58,7 @@ class BadLinksTest {
 
         // when
         source.kill();
-        tree.time.passMillis(900);
+        tree.time.passMillis(1_700);
 
         // then
         assertThat(follower.hasSource()).isTrue();
