@@ -112,8 +112,10 @@ final class FollowerFeed {
         return isWave || hasNews(status) || now - aliveAtMillis >= FeedTiming.ALIVE_MILLIS + FeedTiming.TICK_MILLIS / 2;
     }
 
+    /** The time of the confirmation goes back when a serving follower takes the state of a restored store. */
     private boolean hasNews(FeedStatus status) {
-        return !status.cluster().equals(cluster) || !status.leadership().equals(leadership);
+        return !status.cluster().equals(cluster) || !status.leadership().equals(leadership)
+                || status.confirmedAtMillis() < confirmedAtMillis;
     }
 
     private FeedFrame.Alive alive(long now, FeedStatus status, PublishedState state) {
