@@ -126,7 +126,7 @@ public final class DeltaEncoder {
         if (known != null && revision > newest.revision()) {
             return false;
         }
-        // The source may have replaced its own state.
+        // The source may have replaced its own state. A merged step would then leave the follower its wrong keys.
         boolean isContinued = known != null && (known.repairs() == newest.repairs()
                 || newest.had(revision, known.asOf(revision).propertiesHash()));
         boolean isUnchanged = isContinued && newest.isUnchangedSince(revision);
@@ -135,9 +135,9 @@ public final class DeltaEncoder {
             return false;
         } else if (isUnchanged) {
             begin(newest, EMPTY, Stream.of(empty(newest, newestKey)), newest.revision());
-        } else if (known == null || revision == newest.revision()) {
+        } else if (known == null || !isContinued || revision == newest.revision()) {
             begin(newest, WHOLE, whole(newest), newest.revision());
-        } else if (isContinued && isNear(newest)) {
+        } else if (isNear(newest)) {
             long next = Objects.requireNonNull(newest.history().firstAfter(revision));
             begin(newest, REVISION, Stream.of(revision(newest, next, newestKey)), next);
         } else {

@@ -68,11 +68,14 @@ record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<Idem
     private IdempotencyTable withoutOldest(Predicate<IdempotencyRecord> isForgotten) {
         IdempotencyTable rest = this;
         while (!rest.byIndex.isEmpty() && isForgotten.test(rest.byIndex.firstEntry().getValue())) {
-            IdempotencyRecord oldest = rest.byIndex.firstEntry().getValue();
-            rest = new IdempotencyTable(rest.byIndex.minusFirstEntry(), rest.byKey.minus(oldest.key),
-                    rest.countsAfter(oldest.key, -1));
+            rest = rest.without(rest.byIndex.firstEntry().getValue());
         }
         return rest;
+    }
+
+    private IdempotencyTable without(IdempotencyRecord remembered) {
+        return new IdempotencyTable(byIndex.minus(remembered.index), byKey.minus(remembered.key),
+                countsAfter(remembered.key, -1));
     }
 
     /** Those that were sent with this beginning, by any caller. */
@@ -108,10 +111,12 @@ record IdempotencyTable(TreePMap<Long, IdempotencyRecord> byIndex, TreePMap<Idem
         long oldest = in.number();
         IdempotencyTable all = withoutOldest(it -> it.index < oldest);
         for (IdempotencyRecord remembered : in.all(it -> IdempotencyRecord.readFrom(it, true))) {
-            if (remembered.index <= all.newestIndex() || all.byKey.containsKey(remembered.key)) {
+            if (remembered.index <= all.newestIndex()) {
                 throw new MalformedStateException("the remembered keys are not in order");
             }
-            all = all.with(remembered);
+            // A store that was restored from a snapshot may have lost the key, and got it again with a retry.
+            IdempotencyRecord lost = all.byKey.get(remembered.key);
+            all = (lost == null ? all : all.without(lost)).with(remembered);
         }
         return all;
     }

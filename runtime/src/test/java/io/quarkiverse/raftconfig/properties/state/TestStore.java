@@ -65,6 +65,11 @@ final class TestStore {
     }
 
     /** Takes effect with the next write. */
+    TestStore remembersKeys() {
+        stamp = new Transaction.Stamp(0, 100, 60_000).showing(1_000);
+        return this;
+    }
+
     void keepRevisions(int revisions) {
         stamp = stamp.keeping(new HistoryLimits(revisions, Long.MAX_VALUE, Long.MAX_VALUE));
     }
