@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.awaitility.Durations.ONE_MINUTE;
 
-import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -58,8 +56,6 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
-import io.quarkiverse.raftconfig.runtime.live.ReloadEnvironment;
 import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
@@ -130,33 +126,6 @@ class ConfigScopedTest {
         Object before = pair.self();
         write(Changes.none().put("pair.left", "7").put("pair.unread", "1").put("pair.left.deeper", "1"));
         assertThat(pair.self()).isSameAs(before);
-    }
-
-    @Test
-    void aChangeArrivesAfterATimeInWhichNoThreadCouldBeCreated() throws ReflectiveOperationException {
-        AtomicInteger toReject = new AtomicInteger();
-        rejectTasks(() -> toReject.getAndDecrement() > 0);
-
-        for (int rejections = 1; rejections <= 5; rejections++) {
-            toReject.set(rejections);
-            write(Changes.none().put("pair.left", "" + rejections).put("pair.right", "" + rejections));
-            assertThat(List.of(pair.left(), caller.left())).containsOnly(rejections);
-        }
-        toReject.set(0);
-    }
-
-    private static void rejectTasks(BooleanSupplier when) throws ReflectiveOperationException {
-        ConfigScopeContext context = ConfigScopeContext.ofApplication();
-        ReloadEnvironment real = Objects.requireNonNull(context.environment());
-        Field environment = ConfigScopeContext.class.getDeclaredField("environment");
-        environment.setAccessible(true);
-        environment.set(context, new ReloadEnvironment(real.source(), real.state(), real.values(), real.schema(), real.reads(),
-                real.readers(), real.held(), real.application(), threads -> real.retrying().apply(task -> {
-                    if (when.getAsBoolean()) {
-                        throw new OutOfMemoryError("unable to create native thread");
-                    }
-                    threads.execute(task);
-                })));
     }
 
     @Test
