@@ -125,11 +125,26 @@ class ImportTest {
 
     @Test
     void applyListsKeptDriftAsLeftOut() {
-        String drift = "'drift':[{'name':'%orders.a','kind':'WRITTEN'},{'name':'%orders.b','kind':'WRITTEN'}]";
+        String drift = "'drift':[{'name':'%orders.a','kind':'WRITTEN','revision':4,'at':'noon'},"
+                + "{'name':'%orders.b','kind':'WRITTEN','revision':5,'at':'night'}]";
         store.answer(json("{'dryRun':true," + ADDED + "," + drift + "}"));
 
         assertThat(user.run("apply", "-", "--app", "orders", "--drift", "keep", "--dry-run").success())
-                .endsWith("Left out:\n! b was changed by others\n");
+                .contains("Changed by others:\n! a was written in revision 4 at noon\n\n")
+                .endsWith("Left out:\n! b was written in revision 5 at night\n");
+    }
+
+    @Test
+    void saysWhyAValueStaysInTheFileWithoutAdvisingToLiftAProtection() {
+        store.at("/import",
+                json("""
+                        {'revision':6,'changes':[],'drift':[{'name':'%orders.fee','kind':'WRITTEN','revision':1,'at':'noon'}],
+                        'skipped':[{'name':'%orders.quarkus.http.port','code':'protected','reason':'is protected: see names.protected'}]}"""));
+
+        assertThat(user.run("import", "-", "--app", "orders", "--yes").success()).contains("""
+                ! quarkus.http.port is protected, so the store does not take it
+                ! fee is already in the store, and an import only adds. It was written in revision 1 at noon
+                """);
     }
 
     @Test

@@ -2,7 +2,9 @@ package io.quarkiverse.raftconfig.cli.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +26,7 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
     /** All applications read these profiles. */
     private static final Pattern SHARED = Pattern.compile("(?s)(?:%(?:prod|dev|test)\\.|[^%]).*");
     private static final Set<String> REST_OF_FILE = Set.of("skipped", "drift", "missingSecrets", "unresolvedVariables");
+    private static final Set<String> PROTECTED = Set.of("protected", "protected-setting");
     private static final String OTHERS_UNKNOWN = "This node lacks the changes of some applications from that time. "
             + "If the revision had any, they stay.";
     private static final String BY_ALL = "shared by all applications";
@@ -64,7 +67,16 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
         if (endsWithRestOfFile) {
             Json response = OwnNames.shorten(stored, application);
             List<Json> rest = new ArrayList<>(skipped(response));
-            response.list("drift").forEach(it -> rest.add(leftOut(it.text("name"), ChangeLines.reasonOfDrift(it))));
+            // The store's text says how to lift the protection, but such a setting belongs in the file.
+            rest.replaceAll(it -> PROTECTED.contains(it.text("code"))
+                    ? it.with("reason", "is protected, so the store does not take it")
+                    : it);
+            for (Json drift : response.list("drift")) {
+                String why = drift.text("kind").equals("WRITTEN")
+                        ? "is already in the store, and an import only adds. It "
+                        : "";
+                rest.add(leftOut(drift.text("name"), why + ChangeLines.reasonOfDrift(drift)));
+            }
             Set<String> listed = rest.stream().map(it -> it.text("name")).collect(Collectors.toSet());
             response.texts("missingSecrets").stream().filter(it -> !listed.contains(it))
                     .forEach(it -> rest.add(leftOut(it, "is a secret that the store lacks")));
@@ -88,7 +100,9 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
         if (endsWithRestOfFile) {
             response = response.only(it -> !REST_OF_FILE.contains(it));
         }
-        report.add("Changed by others", response.list("drift"), ChangeLines::drift);
+        Map<Boolean, List<Json>> driftByKept = response.list("drift").stream()
+                .collect(Collectors.partitioningBy(isKeptIn(response)));
+        report.add("Changed by others", driftByKept.getOrDefault(false, List.of()), ChangeLines::drift);
         report.warn("Secrets that the store lacks", response.texts("missingSecrets"));
         report.warn("Secrets that keep their stored value", response.texts("keptSecrets"));
         report.warn("Variables that match no declared property, and are stored under their own names",
@@ -116,7 +130,9 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
                 response.at("trial").list("instances").stream()
                         .map(it -> "= " + it.text("application") + " on " + it.text("node") + ": " + it.text("text")),
                 TrialProgress.summary(response.at("trial")).stream()).toList(), it -> it);
-        report.warnByReason("Left out", Stream.concat(skipped(response).stream(), keptDrift(response)).toList(),
+        Stream<Json> keptDrift = driftByKept.getOrDefault(true, List.of()).stream()
+                .map(it -> leftOut(it.text("name"), ChangeLines.reasonOfDrift(it)));
+        report.warnByReason("Left out", Stream.concat(skipped(response).stream(), keptDrift).toList(),
                 WriteReport::subject, "reason", remedies);
         report.add("Same value, written again to record the source", response.texts("confirmed"), it -> "= " + it);
         return report;
@@ -127,15 +143,14 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
     }
 
     /** The store lists the drift that it keeps in the same field as the drift that it overwrites. */
-    private static Stream<Json> keptDrift(Json response) {
+    private static Predicate<Json> isKeptIn(Json response) {
         // The response to a repeated request may lack the changes.
         if (!response.has("changes") && !response.has("proposal")) {
-            return Stream.empty();
+            return drift -> false;
         }
         Set<String> listed = Stream.concat(changes(response).stream(), response.list("skipped").stream())
                 .map(it -> it.text("name")).collect(Collectors.toSet());
-        return response.list("drift").stream().map(it -> it.text("name")).distinct().filter(it -> !listed.contains(it))
-                .map(it -> leftOut(it, "was changed by others"));
+        return drift -> !listed.contains(drift.text("name"));
     }
 
     private static Json leftOut(String name, String reason) {
