@@ -65,6 +65,23 @@ class IntentsTest {
         assertThat(answerTo(undo(back))).contains("trial-required");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void aProposedUndoIsJudgedAsAnUndoAndNotAsARollback(boolean isOvertaken) {
+        // given a proposed undo of the first value of a property without which the shop does not start
+        installation = new Installation(Safeguard.APPROVED);
+        long named = revisionOf(put(Installation.REQUIRED, "Shop").inEmergency());
+        JsonNode proposal = send(undo(named)).at("/proposal/revision");
+
+        if (isOvertaken) {
+            send(put("shop.limit", 1).inEmergency());
+        }
+
+        // then it may remove that value only if the shop returns to a state that it has had
+        assertThat(answerTo(new Exchange("POST", "proposals/" + proposal + "/approval").by("ben")))
+                .startsWith(isOvertaken ? "422" : "20").contains("required-to-start");
+    }
+
     @Test
     void theValueBeforeAnOrdinaryChangeNeedsNoTrial() {
         installation = new Installation(Safeguard.TRIED);
