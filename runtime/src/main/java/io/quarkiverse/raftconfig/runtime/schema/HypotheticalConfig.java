@@ -110,15 +110,26 @@ public final class HypotheticalConfig {
      * @param asked gets the names that it looks up
      */
     SmallRyeConfigBuilder builder(Set<String> names, ConfigValidator validator, Consumer<String> asked) {
-        ResolvedSource values = new ResolvedSource(names, name -> {
+        return builder(new ResolvedSource(names, name -> {
             asked.accept(name);
             return config.getConfigValue(name);
-        });
+        }), validator);
+    }
+
+    /** For a configuration that lists {@code names}, and has values only for these and for {@code others}. */
+    SmallRyeConfigBuilder builderWithOnly(Set<String> names, Set<String> others) {
+        return builder(
+                new ResolvedSource(names,
+                        name -> names.contains(name) || others.contains(name) ? config.getConfigValue(name) : null),
+                ConfigValidator.EMPTY);
+    }
+
+    private SmallRyeConfigBuilder builder(ResolvedSource values, ConfigValidator validator) {
         return SideEffectFreeConverters.in(builderSettings.applyTo(values.builder(application, validator), config),
                 application);
     }
 
-    /** As the other one, for a configuration without constraints. */
+    /** For a configuration without constraints that lists {@code names}, and has the values of the state that is shown. */
     SmallRyeConfigBuilder builder(Set<String> names) {
         return builder(names, ConfigValidator.EMPTY, name -> {
         });

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.runtime.schema;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.reason.CodedViolation;
 import io.smallrye.config.ConfigMappings.ConfigClass;
+import io.smallrye.config.SmallRyeConfigBuilder;
 
 /**
  * Checks that SmallRye Config can still build a mapping of Quarkus or of an extension, and that the rules of that extension are
@@ -38,16 +40,28 @@ record PlatformMappingCheck(ConfigClass mapping, AffectedNames affected, Propert
 
     /** Null if nothing is wrong. */
     private @Nullable String expected() {
-        Object built;
-        try {
-            built = config.builder(config.listed(mapping.getPrefix())).withMapping(mapping).build()
-                    .getConfigMapping(mapping.getType(), mapping.getPrefix());
-        } catch (RuntimeException e) {
-            // Its message may contain the value.
+        Set<String> listed = config.listed(mapping.getPrefix());
+        List<ExtensionConfigValidator.MappingRule<?>> rules = dependents.rulesOf(mapping.getType());
+        // Most of the time goes into looking up settings that are not set. Only a rule or a failure needs all of them.
+        if (rules.isEmpty() && build(config.builderWithOnly(listed, affected.names())) != null) {
+            return null;
+        }
+        Object built = build(config.builder(listed));
+        if (built == null) {
             return "a value of the type that the reference of this setting gives, and all required settings of its group";
         }
-        return dependents.rulesOf(mapping.getType()).stream().filter(it -> !holds(it, built))
+        return rules.stream().filter(it -> !holds(it, built))
                 .map(ExtensionConfigValidator.MappingRule::expected).findFirst().orElse(null);
+    }
+
+    /** Null if it can't be built. */
+    private @Nullable Object build(SmallRyeConfigBuilder builder) {
+        try {
+            return builder.withMapping(mapping).build().getConfigMapping(mapping.getType(), mapping.getPrefix());
+        } catch (RuntimeException e) {
+            // Its message may contain the value.
+            return null;
+        }
     }
 
     private static <T> boolean holds(ExtensionConfigValidator.MappingRule<T> rule, Object built) {
