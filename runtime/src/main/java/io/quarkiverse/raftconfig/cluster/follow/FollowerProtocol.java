@@ -9,7 +9,7 @@ import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
 
 /**
  * The follower's side of the feed protocol, as a state machine. {@link FeedProtocol} is the other side. Only {@link #step}
- * changes it, and the host calls that from one thread. It passes each input to one of its parts:
+ * and {@link #take} change it, and the host calls these from one thread. It passes each input to one of its parts:
  * <ul>
  * <li>{@link SourceSelector} chooses the source, and keeps a {@link StandbyLink}.
  * <li>{@link FollowedState} applies what the source sends.
@@ -67,13 +67,21 @@ public final class FollowerProtocol {
     }
 
     /**
+     * Handles {@code input}, and leaves its effects to the next {@link #step}, which must follow soon. So a node that is behind
+     * makes one step for all changes that have arrived.
+     */
+    public void take(long now, FollowInput input) {
+        pauses.onRun(now);
+        handle(now, input);
+    }
+
+    /**
      * Handles {@code input}, and returns what the host has to do.
      *
      * @param now monotonic milliseconds
      */
     public FollowEffects step(long now, FollowInput input) {
-        pauses.onRun(now);
-        handle(now, input);
+        take(now, input);
         endOwnRead(now);
         selector.checkTimes(now);
         long wakeAtMillis = selector.wakeAtMillis();

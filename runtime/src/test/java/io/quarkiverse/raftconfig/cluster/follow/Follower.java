@@ -32,6 +32,7 @@ final class Follower extends Node {
     boolean lacksStandby;
     private FollowerProtocol followerProtocol;
     private long wakeAt = Long.MAX_VALUE;
+    private boolean isStepDue;
     private @Nullable Link source;
     private final Map<Long, Consumer<FeedResponse>> open = new HashMap<>();
     private long lastId;
@@ -135,6 +136,25 @@ final class Follower extends Node {
         wakeAt(effects.wakeAtMillis());
     }
 
+    /** As a real node, this one makes one step for the parts that arrive together. But each state is checked. */
+    private void take(FollowInput part) {
+        FeedStatus before = feedStatus();
+        boolean hadSource = hasSource();
+        followerProtocol.take(tree.now(), part);
+        if (hadSource && !hasSource()) {
+            tree.count(SOURCE_LOST);
+        }
+        Optional.ofNullable(feedStatus()).ifPresent(after -> shown(before, after));
+        if (!isStepDue) {
+            isStepDue = true;
+            tree.time.schedule(0, () -> {
+                isStepDue = false;
+                step(new FollowInput.TimePassed());
+                drain();
+            });
+        }
+    }
+
     private void wakeAt(long millis) {
         if (millis < wakeAt || wakeAt <= tree.now()) {
             wakeAt = millis;
@@ -215,7 +235,11 @@ final class Follower extends Node {
                 tree.count("resumes");
             }
         }
-        step(new FollowInput.Received(link.belowId, frame));
+        if (frame instanceof FeedFrame.Part && isUp) {
+            take(new FollowInput.Received(link.belowId, frame));
+        } else {
+            step(new FollowInput.Received(link.belowId, frame));
+        }
         if (frame instanceof FeedFrame.Alive && sources.containsKey(link.belowId)) {
             source = link;
         }

@@ -244,15 +244,20 @@ final class FeedServer implements ConnectedFollowers {
     }
 
     /** Sends every follower what it lacks, as far as its link has room. To be called after each change. */
+    void serveLinks() {
+        waits.forEach(it -> it.askIfPossible(loop.nowMillis()));
+        links.forEach(this::serve);
+        completeWaits();
+    }
+
+    /** As {@link #serveLinks}, and also closes silent links and counts the followers. */
     void serveAll() {
         for (long over : feedProtocol.checkTimes(loop.nowMillis())) {
             close(over);
         }
-        waits.forEach(it -> it.askIfPossible(loop.nowMillis()));
-        links.forEach(this::serve);
         below = feedProtocol.census().total();
         outdated = feedProtocol.census().outdated();
-        completeWaits();
+        serveLinks();
         if (handedOver != null && feedProtocol.hasHandedOver(loop.nowMillis())) {
             handedOver.complete(feedProtocol.leaving());
         }
@@ -263,11 +268,11 @@ final class FeedServer implements ConnectedFollowers {
         }
     }
 
-    boolean hasLinks() {
+    private boolean hasLinks() {
         return !links.isEmpty() || !silent.isEmpty();
     }
 
-    /** The node serves all links with each of its own ticks, which is often enough for idle links. */
+    /** A member makes a round with each of its own ticks, which is often enough for idle links. */
     private void serveAllIfDue() {
         if (loop.nowMillis() >= roundAtMillis) {
             serveAll();

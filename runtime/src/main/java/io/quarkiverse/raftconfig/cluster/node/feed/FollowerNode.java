@@ -101,6 +101,8 @@ public final class FollowerNode implements Node {
     private @Nullable FollowerProtocol followerProtocol;
     private @Nullable QueryableApplication application;
     private @Nullable BuildConstraints buildConstraints;
+    /** Whether the protocol has taken changes that this node does not show yet. */
+    private boolean isStepDue;
     private volatile @Nullable FeedStatus feedStatus;
     private volatile boolean hasStandby;
     private volatile boolean stopping;
@@ -142,7 +144,7 @@ public final class FollowerNode implements Node {
         this.startedAtMillis = loop.nowMillis();
         this.feedProtocol = new FeedProtocol(followersMax, tokens);
         this.server = new FeedServer(loop, feedProtocol, this::forward);
-        this.sources = new SourceConnections(loop, ports.transport(), this::step, this::asked);
+        this.sources = new SourceConnections(loop, ports.transport(), this::fromSource, this::asked);
         this.log = new FollowerLog(self.value(), sources);
         this.requests = new FeedRequestSender(loop, this::step);
         this.participant = new TrialParticipantHost(self.value(), unaffiliated.storageId().low(), loop);
@@ -194,11 +196,32 @@ public final class FollowerNode implements Node {
                 : new FollowInput.ApplicationRuns(application.build(), buildConstraints));
     }
 
+    /** The changes that arrive together share one step, and one notification. */
+    private void fromSource(FollowInput input) {
+        if (followerProtocol != null && !stopping && input instanceof FollowInput.Received received
+                && received.frame() instanceof FeedFrame.Part) {
+            followerProtocol.take(loop.nowMillis(), input);
+            if (!isStepDue) {
+                isStepDue = true;
+                loop.execute(this::stepIfDue);
+            }
+        } else {
+            step(input);
+        }
+    }
+
+    private void stepIfDue() {
+        if (isStepDue) {
+            step(new FollowInput.TimePassed());
+        }
+    }
+
     private void step(FollowInput input) {
         FollowerProtocol current = followerProtocol;
         if (current == null || stopping) {
             return;
         }
+        isStepDue = false;
         FollowEffects effects = current.step(loop.nowMillis(), input);
         sources.carryOut(effects);
         hasStandby = current.hasStandby();
@@ -218,9 +241,7 @@ public final class FollowerNode implements Node {
             }
         }
         wake.setTo(effects.wakeAtMillis());
-        if (server.hasLinks()) {
-            server.serveAll();
-        }
+        server.serveLinks();
     }
 
     /** Without a source, this node would not learn that a token is withdrawn. So it does not queue writes made with a token. */
@@ -237,6 +258,7 @@ public final class FollowerNode implements Node {
 
     /** The source asks about new values, or has them tried, by this application and by those that follow this node. */
     private void asked(FeedLink source, FeedFrame frame) {
+        stepIfDue();
         if (frame instanceof FeedFrame.Try request) {
             step(new FollowInput.TrialInProgress());
             FrameFragmenter.of(participant.onTry(request, server)).forEach(source::send);

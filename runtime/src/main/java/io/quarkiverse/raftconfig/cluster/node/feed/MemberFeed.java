@@ -100,13 +100,20 @@ public final class MemberFeed {
         if (!closed && !isPublishQueued.getAndSet(true)) {
             loop.execute(() -> {
                 isPublishQueued.set(false);
-                publish();
+                publishState(loop.nowMillis());
+                server.serveLinks();
             });
         }
     }
 
     private void publish() {
         long now = loop.nowMillis();
+        publishState(now);
+        server.serveAll();
+        tick.setTo(Math.min(now + FeedTiming.TICK_MILLIS, FeedTiming.nextWaveMillis(now)));
+    }
+
+    private void publishState(long now) {
         MemberStatus status = node.status();
         ClusterId cluster = status.identity().clusterId();
         if (status.caughtUp() && status.leader() != null && status.degraded() == null) {
@@ -117,8 +124,6 @@ public final class MemberFeed {
             feedProtocol.publish(new FeedStatus(cluster, state, confirmedAtMillis, List.of(), formerClusters(state, cluster),
                     status.leadership()));
         }
-        server.serveAll();
-        tick.setTo(Math.min(now + FeedTiming.TICK_MILLIS, FeedTiming.nextWaveMillis(now)));
     }
 
     /** Without the own one: a backup may have been restored into the cluster that it comes from. */
