@@ -66,6 +66,12 @@ class EmbeddedIT {
     }
 
     @Test
+    void thePackageLacksTheLibrariesThatMapDbNeedsOnlyForOtherCollections() {
+        assertThat(EMBEDDED.resolveSibling("lib/main")).isDirectoryContaining("glob:**mapdb.mapdb*")
+                .isDirectoryNotContaining("glob:**{guava,forkjoin}*");
+    }
+
+    @Test
     void readsAndWritesValues() {
         String revision = SHELL.runChecked("raft-config set shop.discount-percent 20 --await-all --json").json()
                 .path("revision").asText();
