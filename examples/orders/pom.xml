@@ -84,6 +84,36 @@
 
     <profiles>
         <profile>
+            <!-- With Java 25 or later, ./mvnw verify -Parchive writes an archive of classes, with which the service starts faster. -->
+            <id>archive</id>
+            <properties>
+                <quarkus.package.jar.aot.enabled>true</quarkus.package.jar.aot.enabled>
+                <quarkus.package.jar.aot.type>aot</quarkus.package.jar.aot.type>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <version>3.5.3</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>integration-test</goal>
+                                    <goal>verify</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                        <configuration>
+                            <systemPropertyVariables>
+                                <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
+                                <quarkus.package.jar.aot.enabled>true</quarkus.package.jar.aot.enabled>
+                            </systemPropertyVariables>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- The replicas of the service store the properties themselves. The settings are in application-embedded.properties. -->
             <id>embedded</id>
             <properties>

@@ -8,15 +8,16 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.disk.mapdb.MapDbAvailability;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
 import io.quarkiverse.raftconfig.runtime.boot.NodeStart;
 import io.quarkiverse.raftconfig.runtime.boot.SecuritySettingsInterceptor;
 import io.quarkiverse.raftconfig.runtime.boot.SourceReadyPhase;
+import io.quarkiverse.raftconfig.runtime.boot.TrainingRun;
 import io.quarkiverse.raftconfig.runtime.boot.UnreadableSecrets;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.SecretTypeCheck;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
@@ -37,7 +38,8 @@ import io.smallrye.config.SmallRyeConfigBuilder;
  */
 public final class RaftConfigSourceFactory implements ConfigSourceFactory {
     /**
-     * Set by Quarkus for a {@code @QuarkusIntegrationTest}: the node of the packaged application then has the defaults of test
+     * Set by Quarkus for a {@code @QuarkusIntegrationTest}, and by {@code k8s/Dockerfile}: the node of the packaged application
+     * then has the defaults of test
      * mode. Not a setting for users.
      */
     public static final String INTEGRATION_TEST = "raft-config.integration-test";
@@ -57,12 +59,15 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         // A failed start in dev mode may have left a node, which still uses the directory and the port.
         RaftConfigHolder.stop();
         if (ApplicationLifecycleManager.isAppCDSGeneration()) {
-            if (!MapDbAvailability.IS_MISSING) {
-                rehearse();
-            }
+            // Quarkus ends this run before the application starts.
+            rehearse(context);
             return List.of();
         }
-        LaunchMode launchMode = isTrue(context, INTEGRATION_TEST, false) ? LaunchMode.TEST : LaunchMode.current();
+        boolean isIntegrationTest = isTrue(context, INTEGRATION_TEST, false);
+        if (isIntegrationTest && TrainingRun.isRecording()) {
+            rehearse(context);
+        }
+        LaunchMode launchMode = isIntegrationTest ? LaunchMode.TEST : LaunchMode.current();
         Schema schema = Schema.of(Thread.currentThread().getContextClassLoader());
         ValidatedSettings settings = SettingsReader.read(context, launchMode);
         EmbeddedNode node = NodeStart.start(settings,
@@ -101,15 +106,8 @@ public final class RaftConfigSourceFactory implements ConfigSourceFactory {
         return new ApplicationBuild(name, schema.fingerprint(), settings.profiles(context.getProfiles()));
     }
 
-    /**
-     * Runs a node for a moment, with default settings and a temporary directory, so that the AppCDS archive has its classes.
-     */
-    private static void rehearse() {
-        ConfigSourceFactory ofNothing = noSettings -> {
-            NodeStart.start(SettingsReader.read(noSettings, LaunchMode.TEST)).close();
-            return List.of();
-        };
-        new SmallRyeConfigBuilder().withSources(ofNothing).build();
+    private static void rehearse(ConfigSourceContext context) {
+        TrainingRun.rehearse(SettingsReader.value(context, RaftConfigSettings.key("follow")) != null);
     }
 
     /**
