@@ -34,6 +34,7 @@ final class Etcd implements Subject {
     private static final int OPERATIONS_MAX = 128;
 
     private final List<Integer> clientPorts = Ports.free(3);
+    private final List<Integer> tlsPorts = Ports.free(3);
     private final List<Process> processes = new ArrayList<>();
 
     private final List<Integer> peerPorts = Ports.free(3);
@@ -64,7 +65,8 @@ final class Etcd implements Subject {
         try {
             Path own = Files.createDirectories(directory.resolve("n" + node));
             return new ProcessBuilder("etcd", "--name", "n" + node, "--data-dir", own.resolve("data").toString(),
-                    "--listen-client-urls", url(clientPorts.get(node)), "--advertise-client-urls", url(clientPorts.get(node)),
+                    "--auto-tls", "--listen-client-urls", url(clientPorts.get(node)) + ",https://127.0.0.1:" + tlsPort(node),
+                    "--advertise-client-urls", url(clientPorts.get(node)),
                     "--listen-peer-urls", url(peerPorts.get(node)), "--initial-advertise-peer-urls", url(peerPorts.get(node)),
                     "--initial-cluster", all)
                     .redirectErrorStream(true).redirectOutput(Redirect.appendTo(own.resolve("log").toFile())).start();
@@ -93,6 +95,11 @@ final class Etcd implements Subject {
     @Override
     public int httpPort(int node) {
         return clientPorts.get(node);
+    }
+
+    /** With a certificate that the node has signed itself. */
+    int tlsPort(int node) {
+        return tlsPorts.get(node);
     }
 
     @Override

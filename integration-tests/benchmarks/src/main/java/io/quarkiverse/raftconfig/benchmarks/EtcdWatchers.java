@@ -19,7 +19,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 
 /**
- * Watchers of one key of {@link Etcd}, over gRPC without TLS, on one event loop. Like etcd's own client, each has a connection
+ * Watchers of one key of {@link Etcd}, over gRPC, on one event loop. Like etcd's own client, each has a connection
  * of its own that it uses, and one to another node that is ready. When its stream ends, it continues there at once.
  */
 final class EtcdWatchers implements AutoCloseable {
@@ -35,12 +35,14 @@ final class EtcdWatchers implements AutoCloseable {
 
     private final Etcd etcd;
     private final String key;
+    private final boolean hasTls;
     private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
     private final List<Watcher> watchers = new ArrayList<>();
     private volatile boolean isClosed;
 
     /** Returns when all of them watch. They are spread evenly over the nodes. */
-    EtcdWatchers(Etcd etcd, String key, int count) {
+    EtcdWatchers(Etcd etcd, String key, int count, boolean hasTls) {
+        this.hasTls = hasTls;
         this.etcd = etcd;
         this.key = key;
         for (int i = 0; i < count; i++) {
@@ -62,6 +64,7 @@ final class EtcdWatchers implements AutoCloseable {
 
     private final class Watcher {
         private final HttpClient client = vertx.createHttpClient(new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2)
+                .setSsl(hasTls).setUseAlpn(hasTls).setTrustAll(true).setVerifyHost(false)
                 .setHttp2ClearTextUpgrade(false).setHttp2KeepAliveTimeout(0).setPoolCleanerPeriod(0));
         private final CompletableFuture<Void> created = new CompletableFuture<>();
         /** From one node to the next one that it uses. */
@@ -83,7 +86,9 @@ final class EtcdWatchers implements AutoCloseable {
         }
 
         private Future<HttpClientRequest> call(int at, String method) {
-            return client.request(HttpMethod.POST, etcd.httpPort(at), "127.0.0.1", "/etcdserverpb." + method)
+            return client
+                    .request(HttpMethod.POST, hasTls ? etcd.tlsPort(at) : etcd.httpPort(at), "127.0.0.1",
+                            "/etcdserverpb." + method)
                     .map(request -> request.putHeader("content-type", "application/grpc").putHeader("te", "trailers"));
         }
 

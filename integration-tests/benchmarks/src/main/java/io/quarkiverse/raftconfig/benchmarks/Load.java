@@ -49,7 +49,7 @@ public final class Load {
     /** @param args a command and its options; run from the root of the project */
     public static void main(String[] args) throws Exception {
         String command = args.length == 0
-                || (args.length == 1 && List.of("start-up", "follower-start", "store", "fleet", "member-restarts")
+                || (args.length == 1 && List.of("start-up", "follower-start", "store", "feed", "fleet", "member-restarts")
                         .contains(args[0])) ? "" : args[0];
         Load load = new Load();
         switch (command) {
@@ -62,6 +62,7 @@ public final class Load {
             case "idle" -> load.idle(seconds(args, 30));
             case "start-up" -> new StartUp(DIRECTORY, JVM, Map.of(), load.out).compare(apps(args));
             case "follower-start" -> load.followerStart(apps(args));
+            case "sample" -> new SampleStarts(DIRECTORY.resolve("sample"), load.out).measure(STORE);
             case "applications" -> load.applications(number(args, 200));
             case "tokens" -> load.tokens(number(args, 200));
             case "store" -> new StoreWrites(DIRECTORY.resolve("store"), load.out).compare(apps(args));
@@ -73,6 +74,7 @@ public final class Load {
                     .measure(Stream.of(args).skip(1).map(Integer::valueOf).toList());
             case "member-restarts" -> new MemberRestarts(STORE, DIRECTORY.resolve("member-restarts"), load.out)
                     .measure(Stream.of(args).skip(1).map(Integer::valueOf).toList());
+            case "feed" -> new FeedCost(DIRECTORY.resolve("feed"), load.out).compare(apps(args));
             case "footprint" -> load.footprint(number(args, 1_000_000));
             case "followers" -> load.followers(number(args, 200), args.length < 3 ? 5 : Integer.parseInt(args[2]));
             case "cold" -> load.cold(seconds(args, 10));
@@ -91,6 +93,7 @@ public final class Load {
                                        Load idle [seconds]             CPU of each of three replicas when nothing happens
                                        Load start-up <app> <app> ...   what jars or executables need to start, compared with the first
                                        Load follower-start <app> ...   the same, as followers with a token
+                                       Load sample                     the start of the sample with and without the extension, and an archive
                                        Load applications [count]       writes to a store with so many applications, and five followers of each
                                        Load tokens [applications]      what a follower with its own token pays for so many others, and how soon it gets a change
                                        Load store <app> <app> ...      writes to builds of the ready-made store and to etcd, in turns
@@ -98,6 +101,7 @@ public final class Load {
                                        Load import-growth [rounds]     dry runs of imports, and of files that are ten times as large
                                        Load fleet <followers> ...      a change on its way to so many followers with tokens, for each of the numbers
                                        Load member-restarts <followers> ...  the same during a stop and a kill, beside etcd
+                                       Load feed <app> <app> ...       CPU of builds of the ready-made store and of etcd for one change to one follower
                                        Load footprint [writes]         disk and memory of three replicas while so much is written
                                        Load followers [followers] [processes]  changes on their way to many followers, also while nodes are killed
                                        Load cold [seconds]             writes to replicas that have just started, restart and are killed, and to etcd

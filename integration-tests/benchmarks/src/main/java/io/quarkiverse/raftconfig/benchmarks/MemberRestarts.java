@@ -226,7 +226,7 @@ final class MemberRestarts {
             List<ProcessHandle> processes = IntStream.range(0, Subject.NODES).mapToObj(etcd::process).toList();
             Runnable foreignWrite = () -> etcd.write(leader, FOREIGN_NAME);
             Cpu without = cpu(processes, foreignWrite, BASE_SECONDS);
-            try (EtcdWatchers watchers = new EtcdWatchers(etcd, SHARED_NAME, size)) {
+            try (EtcdWatchers watchers = new EtcdWatchers(etcd, SHARED_NAME, size, false)) {
                 Readers readers = new Readers(() -> etcd.write(leader, SHARED_NAME), watchers::allHave);
                 measureDelivery(readers);
                 Cpu with = cpu(processes, foreignWrite, BASE_SECONDS);
