@@ -76,7 +76,7 @@ jobs:
           path: ~/.cache/quarkus-raft-config/released
           key: released-${{ matrix.part }}-${{ hashFiles('.ci/part') }}
           restore-keys: released-${{ matrix.part }}-
-      - if: matrix.part == 'native'
+      - if: matrix.part == 'native' || matrix.part == 'kubernetes'
         uses: graalvm/setup-graalvm@v1
         with: { distribution: graalvm-community, java-version: 25, set-java-home: false }
       # A part installs programs with it if those of the runner have the wrong version.
@@ -88,7 +88,7 @@ jobs:
         run: |
           # The images of the test are made of Debian's packages.
           sudo apt-get update -qq && sudo apt-get install -y -qq debian-archive-keyring
-          sudo --preserve-env=CI,JAVA_HOME env "PATH=$PATH" .ci/run kubernetes
+          sudo --preserve-env=CI,JAVA_HOME,GRAALVM_HOME env "PATH=$PATH" .ci/run kubernetes
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -11,6 +11,8 @@ image:
   repository: ghcr.io/quarkiverse/quarkus-raft-config-store
   # In quotes, because YAML reads 1.0 as the number 1. The default is the version of the chart.
   tag: ""
+  # Adds -native to the tag: the store as an executable, from store/Dockerfile.native. It starts in a fraction of a second.
+  native: false
   pullPolicy: ""
 imagePullSecrets: []
 

@@ -70,7 +70,7 @@ spec:
               app.kubernetes.io/name: {{ $name }}
       containers:
         - name: raft-config
-          image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+          image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}{{ if .Values.image.native }}-native{{ end }}
           {{- with .Values.image.pullPolicy }}
           imagePullPolicy: {{ . }}
           {{- end }}

@@ -58,6 +58,11 @@ final class Kubernetes implements AutoCloseable {
         script("store-images", module.toString(), name);
     }
 
+    /** Makes the image {@code name:1-native} from the executable of the module {@code store}. */
+    void nativeStoreImage(String name, Path module) {
+        script("native-image", module.toString(), name);
+    }
+
     /** Writes a file for kubectl. */
     Path file(String name, String content) {
         try {

@@ -162,6 +162,35 @@ class KubernetesHelmIT {
         }
     }
 
+    @Test
+    void oneValueMovesTheStoreToItsExecutableUnderWrites() {
+        // given a store on JVMs with a secret, and a service that uses it
+        store.kubernetes().nativeStoreImage("raft-config", StorePage.ROOT.resolve("store"));
+        store.shell(block("Install the store", 2));
+        store.deploy("deployment", "orders");
+        store.asAdmin("echo http://localhost:8080/banks/new | raft-config set " + BANK + " --app orders --secret --force");
+        await().atMost(PATIENCE).during(Duration.ofSeconds(2)).until(() -> store.bankOf("shop", "orders").equals("new"));
+        String address = store.address("config", "raft-config");
+        String login = login();
+
+        try (ServiceReads reads = store.reads("shop", "orders");
+                ServiceWrites writes = new ServiceWrites(store.kubernetes(), address, login)) {
+            // when
+            writes.during("upgrade to the executable", () -> store
+                    .shell(block("Change a setting, or upgrade", 1).replaceFirst("\n(?s).*", " --set image.native=true")));
+
+            // then no request fails, and nothing is lost
+            assertThat(readyMembers()).hasSize(3).allMatch(it -> it.contains(":1-native "));
+            assertThat(writes.failures()).isEmpty();
+            assertThat(reads.answers()).containsOnlyKeys("new");
+            writes.assertNothingLost(() -> stored(address, login, "load."));
+        }
+
+        // and the executables serve the service
+        store.asAdmin("echo http://localhost:8080/banks/old | raft-config set " + BANK + " --app orders --secret --force");
+        await().atMost(PATIENCE).until(() -> store.bankOf("shop", "orders").equals("old"));
+    }
+
     /** Returns the responses to the trials. */
     private static List<String> upgradeUnderTrials(String tag, String login) {
         try (SteadyTrials trials = new SteadyTrials(store.kubernetes(), login, () -> memberThatStays(tag) + ":8080")) {

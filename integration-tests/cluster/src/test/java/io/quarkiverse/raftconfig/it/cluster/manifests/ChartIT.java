@@ -45,6 +45,14 @@ class ChartIT {
     }
 
     @ParameterizedTest
+    @CsvSource({ "false, :7", "true, :7-native" })
+    void oneValueChoosesTheExecutable(boolean isNative, String tag) throws IOException {
+        JsonNode members = one(render("image: {tag: '7', native: " + isNative + "}"), "StatefulSet");
+
+        assertThat(members.at(POD + "/containers/0/image").asText()).endsWith(tag);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             settings: {quarkus.raft-config.replace-lost-after: 2h}                                          | 2h
             settings: {"%prod.quarkus.raft-config.replace-lost-after": 2h}                                  | 2h
