@@ -90,7 +90,14 @@ class TutorialsIT {
     @Test
     @Order(1)
     void yourFirstLiveChange() throws IOException {
-        follow("docs/tutorials/first-change.md", portsOfTheSample(), Map.of());
+        // The page appends the number of a replica to 808 and to 742.
+        int http = threeFreePorts();
+        int peers = threeFreePorts();
+        String members = Stream.of(1, 2, 3).map(it -> "orders-" + it + "=127.0.0.1:" + peers + it)
+                .collect(Collectors.joining(","));
+
+        follow("docs/tutorials/first-change.md", Map.of("QUARKUS_RAFT_CONFIG_MEMBERS", members),
+                Map.of(":808", ":" + http, "port=808", "port=" + http));
     }
 
     @Test
@@ -113,19 +120,6 @@ class TutorialsIT {
 
     @Test
     @Order(4)
-    void embedTheStore() throws IOException {
-        // The page appends the number of a replica to 808 and to 742.
-        int http = threeFreePorts();
-        int peers = threeFreePorts();
-        String members = Stream.of(1, 2, 3).map(it -> "orders-" + it + "=127.0.0.1:" + peers + it)
-                .collect(Collectors.joining(","));
-
-        follow("docs/tutorials/embed-the-store.md", Map.of("QUARKUS_RAFT_CONFIG_MEMBERS", members),
-                Map.of(":808", ":" + http, "port=808", "port=" + http));
-    }
-
-    @Test
-    @Order(5)
     void theReadmeInANewProject(@TempDir Path directory) throws IOException {
         Tutorial readme = Tutorial.read("README.md");
         int http = threeFreePorts();
@@ -141,7 +135,7 @@ class TutorialsIT {
     }
 
     @Test
-    @Order(6)
+    @Order(5)
     void theClientInANewProject(@TempDir Path directory) throws Exception {
         Path project = NewProject.write(directory.resolve("shop"), "quarkus-raft-config-client", "");
         String port = Objects.requireNonNull(ports.get("8080"));
