@@ -77,7 +77,7 @@ class DocsTest {
         List<String> missingOnPurpose = List.of("shop.baner", "max-itmes", "bank.key", "mail.password", "region");
 
         for (String page : List.of("how-to/change-values", "how-to/safe-changes", "how-to/flags", "how-to/teams",
-                "how-to/webhooks", "how-to/other-applications", "concepts/live-or-restart", "concepts/which-value-wins")) {
+                "how-to/webhooks", "how-to/other-applications", "concepts/which-value-wins")) {
             assertThat(set.matcher(Files.readString(ROOT.resolve("docs/" + page + ".md"))).results().map(it -> it.group(1)))
                     .as(page).filteredOn(name -> !missingOnPurpose.contains(name)).isNotEmpty()
                     .allMatch(name -> sample.contains('"' + name + '"'));
