@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.api.model.SecretKeySelector;
 
 /** Describes for the build log which Secret the generated pod of a member needs, and what it imposes on the application. */
 final class ManifestNotes {
-    private static final String GUIDE = "https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/how-to/kubernetes.md";
+    private static final String GUIDE = "https://github.com/quarkiverse/quarkus-raft-config/blob/main/docs/reference/kubernetes.md";
 
     private final String target;
     private final ApplicationWorkload workload;

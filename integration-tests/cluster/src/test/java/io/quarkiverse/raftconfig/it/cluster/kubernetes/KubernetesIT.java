@@ -171,7 +171,7 @@ class KubernetesIT {
         writes.assertNothingLost(shop::written);
     }
 
-    /** The table "What works during an outage" of docs/how-to/kubernetes.md. */
+    /** The table "What works during an outage" of docs/reference/kubernetes.md. */
     @Test
     void servicesOutlastTheStore() {
         // given followers of three kinds
@@ -238,10 +238,10 @@ class KubernetesIT {
         }
     }
 
-    /** "Restart for new values" of docs/how-to/kubernetes.md. */
+    /** "Restart for new values" of docs/how-to/operations.md. */
     @Test
     void onlyThePodsWithOldValuesAreRestarted() throws IOException {
-        String commands = Files.readString(OPERATIONS.resolveSibling("kubernetes.md"))
+        String commands = Files.readString(OPERATIONS)
                 .replaceFirst("(?s).*## Restart for new values.*?```shell\n(.*?)```.*", "$1");
 
         // given a new value that needs a restart, and a member that is down

@@ -92,7 +92,7 @@ class ManifestsTest {
 
         // then a pod can't start without the first, and the documented command creates it
         assertThat(secret.getOptional()).isNull();
-        assertThat(Files.readString(Manifests.DIRECTORY.resolveSibling("docs/how-to/kubernetes.md")))
+        assertThat(Files.readString(Manifests.DIRECTORY.resolveSibling("docs/how-to/embed.md")))
                 .contains("kubectl create secret generic " + secret.getName() + " --from-literal=" + secret.getKey() + "=");
         assertThat(previous.getName()).isEqualTo(secret.getName());
         assertThat(previous.getOptional()).isTrue();
