@@ -23,7 +23,7 @@ class CommandPageTest {
                         # The command `raft-config`
 
                         This page is generated from `raft-config --help`. To learn the command by its tasks, read [change values](../how-to/change-values.md)
-                        and [set up the command](../how-to/cli.md).
+                        and [files and Git](../how-to/files.md).
                         """);
         addHelp(List.of(), page);
         if ("write".equals(System.getProperty("raft.command"))) {

@@ -45,7 +45,7 @@ class CombinationsTest {
         // safe-changes.md: plans
         FILES_AND_ROLLBACKS_ARE_NOT_PLANNED(400, "\"(at|until)\"|later",
                 it -> (it.operation() == IMPORT || it.operation() == ROLLBACK) && it.timing() != NOW),
-        // git.md
+        // files.md
         A_CHANGE_BY_HAND_IS_NOT_OVERWRITTEN(409, "\"kind\":\"WRITTEN\"", it -> it.pipeline() == Pipeline.REJECTS_DRIFT),
         // safe-changes.md: trials and approvals
         A_ROLLBACK_IS_NOT_TRIED(400, "trial", it -> it.operation() == ROLLBACK && it.safeguard() == TRIED),

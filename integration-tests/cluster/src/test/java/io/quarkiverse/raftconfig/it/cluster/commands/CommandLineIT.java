@@ -31,7 +31,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
- * The commands of {@code docs/how-to/cli.md}, {@code change-values.md}, {@code store.md} and {@code operations.md}. Staging is
+ * The commands of {@code docs/how-to/change-values.md}, {@code files.md}, {@code store.md} and {@code operations.md}. Staging is
  * a store of three members, which the shop follows as {@code orders}. Production has one member, and no service.
  */
 @Tag("processes")
@@ -62,7 +62,7 @@ class CommandLineIT {
         STAGING.start();
         PRODUCTION.start();
         Files.writeString(Files.createDirectories(HOME.resolve(".config/raft-config")).resolve("stores.properties"),
-                block("how-to/cli.md", "Stores and logins", 0)
+                block("how-to/change-values.md", "Set up the command", 1)
                         .replaceFirst("https://a.*", StoreMembers.urls(STAGING.replicas()))
                         .replace("https://config.example.com", StoreMembers.urls(PRODUCTION.replicas())));
         SHELL.set("RAFT_CONFIG_STAGING_PASSWORD", "of-ann");
@@ -100,7 +100,7 @@ class CommandLineIT {
                 block(page, "Store a secret", 0),
                 block(page, "Remove a value", 0).strip() + " --dry-run",
                 block(page, "See what is stored", 2),
-                block(page, "See who changed what", 0),
+                block(page, "Read the history", 0),
                 block(page, "See what a service uses", 0)).map(it -> SHELL.runChecked(it).success()).toList();
 
         assertThat(printed.get(0)).contains("~ shop.banner: ", "\"Sale\" (live");
@@ -159,8 +159,8 @@ class CommandLineIT {
                 echo canary | raft-config set bank.key --app billing --secret
                 echo canary | raft-config set mail.key --app billing --secret
                 echo own | raft-config set mail.key --app billing --secret --store production""").success();
-        String diff = block("how-to/cli.md", "Compare and promote", 0).replace("orders", "billing").strip();
-        String promote = block("how-to/cli.md", "Compare and promote", 2).replace("orders", "billing").strip() + " --force";
+        String diff = block("how-to/files.md", "Compare and promote", 0).replace("orders", "billing").strip();
+        String promote = block("how-to/files.md", "Compare and promote", 2).replace("orders", "billing").strip() + " --force";
         assertThat(SHELL.run(diff + " --exit-code").failure(6))
                 .contains("4 differences", "+ bank.key: (secret)", "+ size: \"1\"")
                 .doesNotContain("mail.key");

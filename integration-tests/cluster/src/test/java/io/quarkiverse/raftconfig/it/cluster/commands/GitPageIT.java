@@ -30,12 +30,12 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.StoreMembers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
- * The commands of {@code docs/how-to/git.md}, with a Git repository. Staging has three members, and production one. Both are
+ * The commands of {@code docs/how-to/files.md}, with a Git repository. Staging has three members, and production one. Both are
  * embedded in the shop, so the commands have the options that the page gives for such a store. Needs {@code git}.
  */
 @Tag("processes")
 class GitPageIT {
-    private static final Path PAGE = Path.of("..", "..", "docs", "how-to/git.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "how-to/files.md");
     private static final String API = "/raft-config/v1";
     private static final List<Cluster> CLUSTERS = Stream.of("staging", "production").map(
             it -> Cluster.of(ThreeReplicas.app(), ThreeReplicas.directory(GitPageIT.class).resolve(it), LongLimits.JVM,
@@ -83,7 +83,7 @@ class GitPageIT {
         Api.write(STAGING, "shop.discount-percent", "10");
         // Each test has sources of its own, which are paths in the repository.
         run("git init -q .. && git checkout -q -b main").success();
-        assertThat(run(block("Set up", "shell", 0)).success()).contains(": no changes.", "= shop.discount-percent");
+        assertThat(run(block("Keep the values in Git", "shell", 0)).success()).contains(": no changes.", "= shop.discount-percent");
     }
 
     @Test

@@ -42,7 +42,7 @@ class StoreRunIT {
     void aServiceFollowsWithItsTokenAndItsValuesArePromoted() throws IOException {
         // given the lines that two stores have printed
         List<String> local = start("local", "store/run --no-build");
-        List<String> production = start("production", StorePage.blocks("Promote to another store").get(0));
+        List<String> production = start("production", StorePage.blocks("Start a second store").get(0));
         String exports = String.join("\n", local.subList(0, 3)) + "\n" + String.join("\n", production.subList(0, 3)) + "\n";
         Shell shell = new Shell(directory);
 
@@ -54,8 +54,8 @@ class StoreRunIT {
             service.start();
             service.awaitReady(Cluster.START_TIMEOUT);
             Files.createSymbolicLink(directory.resolve("src"), StorePage.ROOT.resolve("integration-tests/app/src"));
-            List<String> blocks = StorePage.blocks("Import the file of a service");
-            List<String> printed = (blocks.get(0) + blocks.get(2)).lines()
+            List<String> blocks = StorePage.blocks("how-to/files.md", "Import the file of a service");
+            List<String> printed = (blocks.get(0) + "raft-config set shop.banner Hello --app orders").lines()
                     .map(it -> shell.runChecked(exports + "echo y | " + it).success()).toList();
 
             // then it uses them
@@ -64,7 +64,9 @@ class StoreRunIT {
         }
 
         // when they are promoted, then the second store has them
-        assertThat(shell.run(exports + "echo y | {\n" + StorePage.blocks("Promote to another store").get(1) + "}").success())
+        assertThat(shell.run(exports + """
+                raft-config diff local production --app orders
+                echo y | raft-config promote local production --app orders --accept unchecked""").success())
                 .contains("From local to production: ", "+ shop.banner: \"Hello\"");
         assertThat(shell.run(exports + "raft-config diff local production --app orders").success()).contains("no differences");
 
