@@ -9,7 +9,7 @@
     </parent>
     <artifactId>quarkus-raft-config-it-keycloak</artifactId>
     <name>Quarkus Raft Config - Integration Tests - Keycloak</name>
-    <description>The application of docs/how-to/keycloak.md, and a test that does what that page says</description>
+    <description>The application of docs/how-to/logins.md, and a test that does what that page says</description>
 
     <properties>
         <!-- Keycloak is only downloaded and started with -Pkeycloak. Without it, the settings are compared with the page. -->

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 class DocsTest {
     private static final Path ROOT = Path.of("..");
     private static final List<Path> SOURCES = List.of(sources("runtime"), sources("rest/runtime"), sources("cli"));
+    /** Files of released versions name some pages that were merged into others. */
+    private static final String MOVED = "This page has moved to ";
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:\\s]*)(?:#([^)]*))?\\)");
     private static final Pattern CLASS = Pattern.compile("`((?:[a-z]+/)+[A-Z]\\w+)(?:\\.\\w+)?`");
     private static final Pattern CODE_BLOCK = Pattern.compile("^```\\w*$.*?^```$", Pattern.DOTALL | Pattern.MULTILINE);
@@ -46,7 +48,7 @@ class DocsTest {
         List<Path> listed = find(LINK, docs.resolve("README.md")).stream().map(link -> docs.resolve(link.group(1))).toList();
 
         assertThat(pages()).filteredOn(page -> page.startsWith(docs) && !page.startsWith(docs.resolve("design")))
-                .filteredOn(page -> !page.endsWith("README.md")).isSubsetOf(listed);
+                .filteredOn(page -> !page.endsWith("README.md") && !text(page).contains(MOVED)).isSubsetOf(listed);
     }
 
     @Test

@@ -24,7 +24,7 @@ import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Orphans;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
-/** A real Keycloak with the realm of {@code docs/how-to/keycloak.md}. A token expires after ten seconds. */
+/** A real Keycloak with the realm of {@code docs/how-to/logins.md}. A token expires after ten seconds. */
 final class Keycloak implements AutoCloseable {
     static final Map<String, String> SECRETS = Map.of(
             "SHOP_CLIENT_SECRET", "secret-of-the-client-shop-in-keycloak",
@@ -67,12 +67,12 @@ final class Keycloak implements AutoCloseable {
         return "http://127.0.0.1:" + port;
     }
 
-    /** The module {@code store} with this Keycloak, as {@code docs/how-to/store.md} has it. It is not started yet. */
+    /** The module {@code store} with this Keycloak, as {@code docs/how-to/logins.md} has it. It is not started yet. */
     Replica store(Path directory) {
         Replica store = new Replica("store", storePort, directory, Path.of(System.getProperty("keycloak.store")),
                 Cluster.SMALL_JVM, SECRETS);
         store.set("quarkus.raft-config.followers.port", "");
-        store.writeFile("config/application.properties", KeycloakPage.block("how-to/store.md", "OpenID Connect", "properties")
+        store.writeFile("config/application.properties", KeycloakPage.block("The store", "properties")
                 .replace("https://keycloak.example.com", address()));
         return store;
     }

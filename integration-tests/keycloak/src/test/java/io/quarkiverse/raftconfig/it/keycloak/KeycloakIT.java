@@ -31,7 +31,7 @@ import com.microsoft.playwright.options.RequestOptions;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
-/** A reader has done what {@code docs/how-to/keycloak.md} says. */
+/** A reader has done what {@code docs/how-to/logins.md} says. */
 @Tag("keycloak")
 class KeycloakIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

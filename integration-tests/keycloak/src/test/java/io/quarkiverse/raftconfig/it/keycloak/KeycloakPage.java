@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The settings that {@code docs/how-to/keycloak.md} recommends. */
+/** The settings that {@code docs/how-to/logins.md} recommends. */
 final class KeycloakPage {
     private static final Path DOCS = Path.of("../../docs").toAbsolutePath().normalize();
 
@@ -22,12 +22,7 @@ final class KeycloakPage {
 
     /** The first block of a language below a heading. */
     static String block(String heading, String language) {
-        return block("how-to/keycloak.md", heading, language);
-    }
-
-    /** The same in another page. */
-    static String block(String file, String heading, String language) {
-        String page = read(DOCS.resolve(file));
+        String page = read(DOCS.resolve("how-to/logins.md"));
         Matcher block = Pattern.compile("\n##+ [\\d. ]*" + Pattern.quote(heading) + "\n.*?```" + language + "\n(.*?)```",
                 Pattern.DOTALL).matcher(page);
         assertThat(block.find()).as("a block of %s below %s", language, heading).isTrue();

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 
 import org.junit.jupiter.api.Test;
 
-/** The settings in {@code docs/how-to/keycloak.md} are those of this application, which {@link KeycloakIT} starts. */
+/** The settings in {@code docs/how-to/logins.md} are those of this application, which {@link KeycloakIT} starts. */
 class KeycloakPageTest {
     @Test
     void thePageHasTheSettingsOfThisApplication() throws IOException {
         assertThat(Files.readString(Path.of("src/main/resources/application.properties")))
-                .endsWith("\n" + KeycloakPage.block("The application", "properties"));
+                .endsWith("\n" + KeycloakPage.block("OpenID Connect in an embedded store", "properties"));
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import io.quarkus.test.common.http.TestHTTPResource;
 import io.quarkus.test.junit.QuarkusTest;
 
-/** With the settings of {@code docs/how-to/keycloak.md}, the tests of an application need no Keycloak. */
+/** With the settings of {@code docs/how-to/logins.md}, the tests of an application need no Keycloak. */
 @QuarkusTest
 @Tag("applications")
 class ShopTest {

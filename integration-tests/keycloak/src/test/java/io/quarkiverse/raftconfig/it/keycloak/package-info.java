@@ -1,4 +1,4 @@
-/** The page {@code docs/how-to/keycloak.md}, done with a real Keycloak, nginx and browser. */
+/** The page {@code docs/how-to/logins.md}, done with a real Keycloak, nginx and browser. */
 @NullMarked
 package io.quarkiverse.raftconfig.it.keycloak;
 

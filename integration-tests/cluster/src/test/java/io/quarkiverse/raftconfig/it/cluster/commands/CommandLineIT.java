@@ -334,12 +334,11 @@ class CommandLineIT {
         }
     }
 
-    /** A block of the page about the store, after the lines that set up its terminal. */
+    /** A block of the manual, after the lines that set up its terminal. */
     private static String onKubernetes(String heading, int index) {
         return KUBECTL
-                + block("how-to/store.md", "Reach its API", 1).replace("http://127.0.0.1:8090",
-                        StoreMembers.urls(STAGING.replicas()))
-                + block("how-to/store.md", heading, index);
+                + StorePage.blocks("Reach its API").get(1).replace("http://127.0.0.1:8090", StoreMembers.urls(STAGING.replicas()))
+                + StorePage.blocks(heading).get(index);
     }
 
     private static String block(String page, String heading, int index) {

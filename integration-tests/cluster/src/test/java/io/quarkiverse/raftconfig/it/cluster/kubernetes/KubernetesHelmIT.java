@@ -29,7 +29,6 @@ import io.restassured.path.json.JsonPath;
 @Tag("kubernetes")
 class KubernetesHelmIT {
 
-    private static final String PAGE = "how-to/helm.md";
     private static final String VALUES = block("Install the store", 1).replace("registry.example.com", "docker.io/library");
     private static final String KEYS = "kubectl -n config get secret raft-config-peers raft-config-secrets-key raft-config-env "
             + "raft-config-backup -o jsonpath={.items[*].data}";
@@ -262,7 +261,7 @@ class KubernetesHelmIT {
                     """.formatted(kind, kind.toLowerCase(Locale.ROOT), group));
             store.shell("kubectl apply -f kind.yaml && kubectl wait --for=condition=established -f kind.yaml");
         }
-        store.write("values.yaml", VALUES + block("Let people in", 0) + block("Let people in", 2) + block("Monitor it", 0)
+        store.write("values.yaml", VALUES + block("Let people in", 0) + block("OpenID Connect with Helm", 1) + block("Monitor it", 0)
                 + block("Use the Gateway API", 0) + block("Run it in a service mesh", 0)
                 + block("Keep backups, and close ports", 0) + "openShift: true\n");
 
@@ -284,6 +283,6 @@ class KubernetesHelmIT {
     }
 
     private static String block(String heading, int index) {
-        return StorePage.blocks(PAGE, heading).get(index);
+        return StorePage.blocks(heading).get(index);
     }
 }

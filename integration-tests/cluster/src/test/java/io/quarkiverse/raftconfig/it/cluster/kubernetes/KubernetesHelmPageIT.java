@@ -142,7 +142,7 @@ class KubernetesHelmPageIT {
                 .contains("bank.url");
 
         store.write("client-secret.txt", "of-the-client\r\n");
-        store.shell(block("Let people in", 1));
+        store.shell(block("OpenID Connect with Helm", 0));
         assertThat(secret("raft-config-oidc", "client-secret")).isEqualTo("of-the-client");
     }
 
@@ -184,7 +184,7 @@ class KubernetesHelmPageIT {
         deleteTheNamespace();
 
         store.shell(block("Restore a backup", 0).replace(CREATE, CREATE + RESTRICT));
-        store.shell(block("Let people in", 1) + block("Restore a backup", 1));
+        store.shell(block("OpenID Connect with Helm", 0) + block("Restore a backup", 1));
         assertThat(store.asAdmin(block("Restore a backup", 2))).contains("Restored revision");
 
         // A new pod connects with the replaced token, and reads the secret.
@@ -342,6 +342,6 @@ class KubernetesHelmPageIT {
     }
 
     private static String block(String heading, int index) {
-        return StorePage.blocks("how-to/helm.md", heading).get(index).replace("registry.example.com", "docker.io/library");
+        return StorePage.blocks(heading).get(index).replace("registry.example.com", "docker.io/library");
     }
 }

@@ -200,7 +200,7 @@ class ChartIT {
     @Test
     void theIngressAndTheRoutePassOnTheLogoutOfTheManual() throws IOException {
         String logout = Pattern.compile("`(quarkus.oidc.logout.path=.*?)`")
-                .matcher(Files.readString(StorePage.ROOT.resolve("docs/how-to/store.md"))).results().findFirst().orElseThrow()
+                .matcher(Files.readString(StorePage.ROOT.resolve("docs/how-to/logins.md"))).results().findFirst().orElseThrow()
                 .group(1);
         String values = block("Let people in") + block("Use the Gateway API");
 
@@ -216,7 +216,7 @@ class ChartIT {
 
     @Test
     void behindARouteTheStoreKnowsItsAddressAndThatItHasTls() throws IOException {
-        String oidc = StorePage.blocks("how-to/helm.md", "Let people in").get(2);
+        String oidc = StorePage.blocks("OpenID Connect with Helm").get(1);
 
         List<JsonNode> rendered = render(block("Use the Gateway API") + oidc);
 
@@ -276,7 +276,7 @@ class ChartIT {
     }
 
     private static String block(String heading) {
-        return StorePage.blocks("how-to/helm.md", heading).get(0);
+        return StorePage.blocks(heading).get(0);
     }
 
     private List<JsonNode> render(String values) throws IOException {
