@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
-/** The application orders is packaged as docs/how-to/followers.md says, as a jar or with {@code -Dnative} as an executable. */
+/** The application orders is packaged without MapDB, as a jar or with {@code -Dnative} as an executable. */
 class WithoutMapDbIT {
     private static final Path APP = Path.of(ThreeReplicas.required("cluster.orders"));
 

@@ -9,11 +9,11 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.it.cluster.manifests.Manifests;
 
-/** A Deployment that follows a {@link KubernetesShop}, with the environment of {@code docs/how-to/followers.md}. */
+/** A Deployment that follows a {@link KubernetesShop}, with the environment of {@code docs/reference/followers.md}. */
 record KubernetesFollowers(Kubernetes kubernetes, KubernetesShop shop, String name) {
 
     private static final Path MANIFEST = Path.of("src/test/resources/kubernetes/followers.yaml");
-    private static final Path PAGE = Manifests.DIRECTORY.resolveSibling("docs/how-to/followers.md");
+    private static final Path PAGE = Manifests.DIRECTORY.resolveSibling("docs/reference/followers.md");
 
     /** As the page says: opens the port of the members, and creates the token. */
     static void allow(KubernetesShop shop) {

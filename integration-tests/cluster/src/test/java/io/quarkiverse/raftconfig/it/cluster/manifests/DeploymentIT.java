@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.Fleet;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
- * Two applications with one configuration, as {@code docs/how-to/followers.md} describes it: the shop is a StatefulSet of
+ * Two applications with one configuration, as {@code docs/reference/followers.md} describes it: the shop is a StatefulSet of
  * three, and
  * the orders are a Deployment that is scaled. Real processes take the place of pods.
  */
@@ -59,7 +59,7 @@ class DeploymentIT {
             Api.write(shop.get(0), "shop.discount-percent", "10");
 
             // when two pods of the orders are started with a token, then they are ready, and read both
-            Map<String, String> environment = Manifests.documented(DOCS.resolve("how-to/followers.md"), token(pods.secret()));
+            Map<String, String> environment = Manifests.documented(DOCS.resolve("reference/followers.md"), token(pods.secret()));
             environment.replaceAll((name, value) -> value.replace(PORT, port));
             scale(FEW, environment, pods.jvmOptions());
             awaitAll(shop, "Your orders, 10 % off");
