@@ -15,7 +15,7 @@ class SecurityPageTest {
     @Test
     void thePageHasTheSettingsOfThisApplication() throws IOException {
         String page = Files.readString(Path.of("../../docs/how-to/security.md"));
-        int start = page.indexOf("## Who may use the HTTP API\n");
+        int start = page.indexOf("## Rights\n");
         int end = page.indexOf("\n## ", start);
         String section = page.substring(start, end < 0 ? page.length() : end);
 

@@ -132,7 +132,7 @@ class KubernetesHelmPageIT {
 
     private static void addASettingAndAUser() throws IOException {
         String password = store.shell(block("Add a user", 0) + "echo $OLGA_PASSWORD").lines().reduce("", (a, b) -> b);
-        store.shell(block("Keep the keys", 0));
+        store.shell(block("Keep a copy", 0));
         store.write("values.yaml", changedValues());
         store.shell(UPGRADE);
 

@@ -100,7 +100,7 @@ class DeploymentIT {
 
     /** With the command of the documentation, where the shop was built. */
     private static String token(String secret) throws IOException, InterruptedException {
-        String command = Files.readString(DOCS.resolve("how-to/security.md")).lines()
+        String command = Files.readString(DOCS.resolve("reference/security.md")).lines()
                 .filter(it -> it.startsWith("java -cp ") && it.endsWith(" token")).findFirst().orElseThrow();
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).redirectError(ProcessBuilder.Redirect.INHERIT)
                 .directory(ThreeReplicas.jar().resolve("../..").toAbsolutePath().normalize().toFile());

@@ -12,7 +12,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.ClusterTest;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
- * Three {@linkplain RollingRestart rolling restarts} lead from a secret to certificates, as {@code docs/how-to/security.md}
+ * Three {@linkplain RollingRestart rolling restarts} lead from a secret to certificates, as {@code docs/reference/security.md}
  * says.
  */
 @Tag("processes")
