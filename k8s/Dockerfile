@@ -1,6 +1,6 @@
 # An image of the application that starts in about half the time, because it has an archive of the application's classes. The
 # archive works only with the JVM and the files that it was made with, so it is made in the image: a node starts alone, and gets
-# some writes. "Starting quickly" in docs/how-to/operations.md shows the same without a container.
+# some writes. "Starting quickly" in docs/reference/members.md shows the same without a container.
 #
 # The application needs quarkus-raft-config-embedded, which has the health checks. In its directory:
 #   ./mvnw package -Dquarkus.package.jar.type=aot-jar

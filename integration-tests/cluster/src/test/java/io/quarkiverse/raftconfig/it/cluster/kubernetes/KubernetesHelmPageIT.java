@@ -183,9 +183,9 @@ class KubernetesHelmPageIT {
                 kubectl -n shop wait --for=delete pod --selector=app.kubernetes.io/name=orders --timeout=2m""");
         deleteTheNamespace();
 
-        store.shell(block("Restore a backup", 0).replace(CREATE, CREATE + RESTRICT));
-        store.shell(block("OpenID Connect with Helm", 0) + block("Restore a backup", 1));
-        assertThat(store.asAdmin(block("Restore a backup", 2))).contains("Restored revision");
+        store.shell(block("Restore with the chart", 0).replace(CREATE, CREATE + RESTRICT));
+        store.shell(block("OpenID Connect with Helm", 0) + block("Restore with the chart", 1));
+        assertThat(store.asAdmin(block("Restore with the chart", 2))).contains("Restored revision");
 
         // A new pod connects with the replaced token, and reads the secret.
         store.shell("kubectl -n shop scale deployment/orders --replicas=1");

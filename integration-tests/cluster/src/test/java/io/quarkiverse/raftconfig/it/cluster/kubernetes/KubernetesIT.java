@@ -34,6 +34,7 @@ import io.quarkiverse.raftconfig.it.cluster.manifests.Manifests;
 @Tag("kubernetes")
 class KubernetesIT {
     private static final Path OPERATIONS = Manifests.DIRECTORY.resolveSibling("docs/how-to/operations.md");
+    private static final Path MEMBERS_PAGE = Manifests.DIRECTORY.resolveSibling("docs/reference/members.md");
     private static final Duration STOP_MAX = Duration.ofSeconds(20);
     private static final Duration OUTAGE = Duration.ofMinutes(2);
     private static final String FLYWAY_JOB = "job/shop-flyway-init";
@@ -158,7 +159,7 @@ class KubernetesIT {
         // when two volumes are lost, and the third is recovered by the pod of the documentation
         shop.stop();
         shop.deleteVolumes("shop-0", "shop-2");
-        String verify = Manifests.documentedPod(OPERATIONS).replace("registry.example.com/shop:latest", "shop:2");
+        String verify = Manifests.documentedPod(MEMBERS_PAGE).replace("registry.example.com/shop:latest", "shop:2");
         assertThat(shop.runToEnd("shop-recover", verify)).contains("shop-1");
         String recover = verify.replaceAll("args: .*# then: (.*)", "args: $1");
         assertThat(recover).contains("--yes");

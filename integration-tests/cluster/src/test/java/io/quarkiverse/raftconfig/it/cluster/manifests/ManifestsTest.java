@@ -184,7 +184,7 @@ class ManifestsTest {
         assertThat(context.getFsGroupChangePolicy()).isEqualTo("Always");
 
         // and the pod that recovers a replica, in the documentation, is the same user
-        assertThat(Files.readString(Manifests.DIRECTORY.resolveSibling("docs/how-to/operations.md")))
+        assertThat(Files.readString(Manifests.DIRECTORY.resolveSibling("docs/reference/members.md")))
                 .contains("runAsUser: 1001, runAsGroup: 0, fsGroup: 1001,");
     }
 
