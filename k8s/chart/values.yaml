@@ -1,4 +1,4 @@
-# docs/how-to/helm.md shows how to use these values.
+# docs/how-to/store.md and docs/reference/kubernetes.md show how to use these values.
 
 # The name of the store and its resources, NAME below, is that of the release. With nameOverride, it is RELEASE-<nameOverride>, unless the
 # release contains that already. fullnameOverride sets the whole name. Set one if the chart is a dependency. Never change it later: a

@@ -1,4 +1,4 @@
-# A store of three members, for any number of services: see docs/how-to/store.md. Set the namespace and the image, then:
+# A store of three members, for any number of services: see docs/reference/kubernetes.md. Set the namespace and the image, then:
 # k8s/store/secrets
 # kubectl apply -k k8s/store
 apiVersion: kustomize.config.k8s.io/v1beta1

@@ -122,16 +122,14 @@ class CommandLineIT {
     @Test
     void triesAValueAndShowsWhyTheApplicationRejectsAnother() {
         // when a value is tried under requests, then the steps are shown
-        String trial = onKubernetes("Change a value", 0).replace("quarkus.rest-client.bank.url", "shop.banner")
-                .replace("--trial", "--trial 10s");
+        String trial = AS_ADMIN + "raft-config set shop.banner https://bank.example.com --app orders --trial 10s";
         CompletableFuture<Shell.Run> run = CompletableFuture.supplyAsync(() -> SHELL.runChecked(trial));
         soon().atMost(Cluster.START_TIMEOUT).until(() -> !Api.injectedBanner(ORDERS).isEmpty() && run.isDone());
         assertThat(run.join().success()).contains("Trying on one instance", "Tried on:\n= orders on ", "HTTP requests");
         assertThat(SHELL.run("raft-config get shop.banner --app orders").success()).isEqualTo("https://bank.example.com\n");
 
         // and a value that it can't use is rejected with its reason
-        assertThat(
-                SHELL.runChecked(onKubernetes("Change a value", 1).replace("sync.every", "shop.discount-percent")).failure(1))
+        assertThat(SHELL.runChecked(AS_ADMIN + "raft-config set shop.discount-percent banana --app orders").failure(1))
                 .contains("can't be used by the application orders: it must be a whole number");
     }
 

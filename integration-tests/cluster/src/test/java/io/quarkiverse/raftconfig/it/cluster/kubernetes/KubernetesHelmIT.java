@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage;
 import io.restassured.path.json.JsonPath;
 
-/** {@code k8s/chart} on a real Kubernetes, by the commands of {@code docs/how-to/helm.md}. */
+/** {@code k8s/chart} on a real Kubernetes, by the commands of {@code docs/how-to/store.md}. */
 @Tag("kubernetes")
 class KubernetesHelmIT {
 
@@ -262,7 +262,7 @@ class KubernetesHelmIT {
             store.shell("kubectl apply -f kind.yaml && kubectl wait --for=condition=established -f kind.yaml");
         }
         store.write("values.yaml", VALUES + block("Let people in", 0) + block("OpenID Connect with Helm", 1) + block("Monitor it", 0)
-                + block("Use the Gateway API", 0) + block("Run it in a service mesh", 0)
+                + block("Use the Gateway API", 0) + block("The chart in a service mesh", 0)
                 + block("Keep backups, and close ports", 0) + "openShift: true\n");
 
         // when

@@ -20,11 +20,13 @@ import io.restassured.path.json.JsonPath;
 
 /**
  * {@code k8s/store} and services with generated manifests on a real Kubernetes, by the commands of
- * {@code docs/how-to/store.md}.
+ * {@code docs/reference/kubernetes.md}.
  */
 @Tag("kubernetes")
 class KubernetesStoreIT {
-    private static final List<String> CHANGES = StorePage.blocks("Change a value");
+    private static final List<String> CHANGES = List.of(
+            "raft-config set quarkus.rest-client.bank.url https://bank.example.com --app orders --trial",
+            "raft-config set sync.every banana --app orders");
     private static final String TOKENS = "raft-config token list --app orders --json";
 
     private static StoreOnKubernetes store;

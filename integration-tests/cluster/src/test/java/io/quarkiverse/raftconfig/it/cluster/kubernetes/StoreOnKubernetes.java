@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 import io.quarkiverse.raftconfig.it.cluster.manifests.Manifests;
 
-/** A real Kubernetes with the image of the store, and the shell of somebody who reads {@code docs/how-to/store.md}. */
+/** A real Kubernetes with the image of the store, and the shell of somebody who reads {@code docs/reference/kubernetes.md}. */
 final class StoreOnKubernetes implements AutoCloseable {
 
     static final Path SERVICES = StorePage.ROOT.resolve("integration-tests/payments/target");
@@ -43,7 +43,7 @@ final class StoreOnKubernetes implements AutoCloseable {
     }
 
     void deployWithKustomize() {
-        shell(StorePage.blocks("Deploy the store").get(1));
+        shell(StorePage.blocks("Deploy the store").get(0));
     }
 
     /** Deploys a service with its generated manifest, into the namespace {@code shop}. */

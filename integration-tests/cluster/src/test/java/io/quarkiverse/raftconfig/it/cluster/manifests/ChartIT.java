@@ -185,7 +185,7 @@ class ChartIT {
     @Test
     void thePodsOfAllJobsGetAnnotationsAndLabels() throws IOException {
         List<JsonNode> jobs = jobs(
-                render(block("Run it in a service mesh") + "jobPodLabels: {sidecar.istio.io/inject: 'true'}"));
+                render(block("The chart in a service mesh") + "jobPodLabels: {sidecar.istio.io/inject: 'true'}"));
 
         assertThat(jobs).hasSize(3).extracting(it -> it.findValue("template").path("metadata")).allSatisfy(pod -> {
             assertThat(pod.path("annotations").path("linkerd.io/inject").asText()).isEqualTo("disabled");
