@@ -137,6 +137,13 @@ class OutputTest {
     }
 
     @Test
+    void theStatusCallsAMemberThatDoesNotLeadAVoter() {
+        store.answer(json("{'nodeId':'b','role':'FOLLOWER','leader':'a','membership':{'voters':[{'id':'b'}]}}"));
+
+        assertThat(user.run("status").success()).containsPattern("\nb +voter").doesNotContain("follower");
+    }
+
+    @Test
     void aFailedExportLeavesItsFileAlone(@TempDir Path directory) throws IOException {
         store.answer(problem(403, "forbidden"));
         Path file = Files.writeString(directory.resolve("shop.properties"), "x=1");

@@ -22,9 +22,7 @@ public final class StatusReport {
         lines.add("Store " + store + ". " + summary(node));
         Table members = new Table("MEMBER", "ROLE", "REVISION", "VERSION");
         for (Json member : status.list("members")) {
-            members.add(member.text("nodeId"),
-                    member.has("role") ? member.text("role").toLowerCase(Locale.ROOT) : "unreachable",
-                    member.text("revision"), member.text("version"));
+            members.add(member.text("nodeId"), role(member), member.text("revision"), member.text("version"));
         }
         add(lines, members.lines(), status.list("members"));
         List<Json> running = status.at("running").list("applications");
@@ -43,6 +41,14 @@ public final class StatusReport {
         List<String> problems = problems(status);
         add(lines, problems.stream().map(it -> "! " + it).toList(), problems);
         return lines;
+    }
+
+    /** Raft calls a voter that does not lead a follower, but for users a follower is an instance that is not a member. */
+    private static String role(Json member) {
+        if (!member.has("role")) {
+            return "unreachable";
+        }
+        return member.text("role").equals("FOLLOWER") ? "voter" : member.text("role").toLowerCase(Locale.ROOT);
     }
 
     /** Empty if the application has no properties, or the store does not say. */

@@ -34,7 +34,7 @@ class ConsoleClusterIT {
 
         // then the page shows that, and the new leader
         assertThat(node(alice, leader.id())).containsText("Can’t be reached");
-        assertThat(alice.page().getByText(" leads.")).not().hasText(leader.id() + " leads.");
+        assertThat(alice.page().getByText("The leader is ")).not().hasText("The leader is " + leader.id() + ".");
         alice.sees("If one more fails, nothing can be changed any more.");
 
         // and values can be changed
@@ -133,7 +133,7 @@ class ConsoleClusterIT {
         bob.go("Cluster");
         node(bob, next.id()).waitFor();
         bob.doesNotSee("Make leader");
-        bob.doesNotSee("Add a node");
+        bob.doesNotSee("Add a member");
     }
 
     @Test

@@ -173,7 +173,7 @@ class ConsoleValuesIT {
         Visitor alice = CONSOLE.visitor("alice");
         alice.go("Cluster");
         alice.button("Remove…").first().click();
-        alice.sees("Afterwards, if one node fails, nothing can be changed any more.");
+        alice.sees("Afterwards, if one voter fails, nothing can be changed any more.");
         alice.dialogButton("Cancel").click();
     }
 
