@@ -35,6 +35,6 @@ test('prose and binary files have no format', async () => {
 
 test('the cause of a syntax error may be in the line before', () => {
     assert.match(lineHint('a:\n\tb: 1\n', 2), /^Line 2 begins with a tab/);
-    assert.match(lineHint('a: 1\n<<<<<<< HEAD\nb: 2\n', 3), /^Line 2 is a mark of a merge conflict/);
+    assert.match(lineHint('a: 1\n<<<<<<< HEAD\nb: 2\n', 3), /^Line 2 is a Git merge conflict marker/);
     assert.equal(lineHint('a: [\n', 1), undefined);
 });

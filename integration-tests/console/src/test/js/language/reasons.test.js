@@ -9,7 +9,7 @@ const MAX = { name: 'Max', attributes: { value: '9' } };
 test('a known code has the text of the console, with its arguments', () => {
     assert.equal(reasonText(reason('name-too-long', { max: '255' })), 'must have at most 255 bytes');
     assert.equal(reasonText(reason('wrong-type', { expected: { kind: 'boolean' } })), 'must be true or false');
-    assert.equal(reasonText(reason('value-empty', { expected: { kind: 'number' } })), 'must not be empty, but a number');
+    assert.equal(reasonText(reason('value-empty', { expected: { kind: 'number' } })), 'must not be empty; expected a number');
 });
 
 test('the message is shown for an unknown code, without a code, and without a needed argument', () => {

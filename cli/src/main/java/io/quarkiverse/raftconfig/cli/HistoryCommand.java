@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(header = { "raft-config history --app orders",
-        "raft-config history greeting --app orders --since 2h --by ann" }, description = "Show who has changed what, the newest revision first.")
+        "raft-config history greeting --app orders --since 2h --by ann" }, description = "Show the changes and their authors, the newest first.")
 final class HistoryCommand implements Runnable {
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "Only this property.")
     @Nullable

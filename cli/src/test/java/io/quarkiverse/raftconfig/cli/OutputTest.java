@@ -132,7 +132,7 @@ class OutputTest {
         store.answer(json("{'nodeId':'f','role':'OBSERVER','leader':null,'ageMillis':12}"));
 
         assertThat(member.exitCode()).isEqualTo(3);
-        assertThat(member.out()).contains("It knows no leader.");
+        assertThat(member.out()).contains("No leader is known.");
         assertThat(user.run("status").success()).contains("It is a follower, and its values were confirmed 12 ms ago.");
     }
 

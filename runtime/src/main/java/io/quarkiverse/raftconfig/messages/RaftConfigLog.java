@@ -245,7 +245,7 @@ public interface RaftConfigLog extends BasicLogger {
     void givesBackVote(String node, String returned, String substitute);
 
     @LogMessage(level = Logger.Level.INFO)
-    @Message(id = 4009, value = "Node %s was removed from the cluster. It gets no changes any more, and the application keeps "
+    @Message(id = 4009, value = "Node %s was removed from the cluster. It gets no more changes, and the application keeps "
             + "the last known values. Stop it, or add it again with PUT /members.")
     void removed(String nodeId);
 
@@ -338,7 +338,7 @@ public interface RaftConfigLog extends BasicLogger {
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 2011, value = "Node %s could not write its state to quarkus.raft-config.data-dir: %s. It continues to follow. "
-            + "Without that state, its next start has to reach a node that it can follow. Check the disk.")
+            + "Without that state, its next start has to reach the store. Check the disk.")
     void followerStateNotKept(String nodeId, String reason);
 
     @LogMessage(level = Logger.Level.WARN)
@@ -375,7 +375,7 @@ public interface RaftConfigLog extends BasicLogger {
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1206, value = "Node %s: there are replicated properties below a @ConfigMapping of this application "
             + "that it does not map (%d, for instance %s). Another build or another application probably uses them. They are "
-            + "hidden from this build, because it could not start with them. A dry run of a write shows who uses a name.")
+            + "hidden from this build, because it could not start with them. A dry run of a write shows which application uses a name.")
     void notMapped(String nodeId, int count, String example);
 
     @LogMessage(level = Logger.Level.INFO)
@@ -432,9 +432,9 @@ public interface RaftConfigLog extends BasicLogger {
     void moveToTlsNotFinished(String nodeId, int port);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 1232, value = "Node %s is to stop, but without it the cluster would have no majority, because these voters are not "
-            + "connected: %s. It waits for one of them, up to %d ms (quarkus.raft-config.shutdown.majority-timeout). Start them, unless the "
-            + "whole cluster is to stop.")
+    @Message(id = 1232, value = "Node %s delays its shutdown to keep the majority, because these voters are not "
+            + "connected: %s. It waits for one of them, up to %d ms (quarkus.raft-config.shutdown.majority-timeout). Start them, unless you "
+            + "are stopping the whole cluster.")
     void stopWaits(String nodeId, String missing, long millis);
 
     @LogMessage(level = Logger.Level.WARN)

@@ -71,7 +71,7 @@ public enum ReasonCode {
 
     // Values
     WRONG_TYPE("must be {allowed}: {declaredBy} declares {type}", "expected"),
-    VALUE_EMPTY("must not be empty, but {allowed}: {declaredBy} declares {type}", "expected"),
+    VALUE_EMPTY("must not be empty; expected {allowed}: {declaredBy} declares {type}", "expected"),
     /**
      * The value violates {@code constraint}, a {@code Constraint}. {@code explanation} is its own message, if that can't
      * contain the value. {@code ownMessage} is {@code true} if the application has written that message.
@@ -83,7 +83,7 @@ public enum ReasonCode {
     INVALID_VALUE("{text}"),
     INVALID_LOG_LEVEL("must be a log level: {values}"),
     VALUE_ENCRYPTED("must not be encrypted by the client. Send the value in clear text"),
-    VALUE_HAS_EXPRESSION("must not hold an expression: write the text that ${...} stands for"),
+    VALUE_HAS_EXPRESSION("must not contain an expression: write the text that ${...} stands for"),
     NOT_UNICODE("must be Unicode text, but contains half of a surrogate pair"),
     VALUE_TOO_LARGE("the value of {name} has {size} bytes; at most {max} are allowed ({setting})"),
     /** A name or the whole write is larger than {@code setting} allows. */

@@ -23,7 +23,7 @@ public final class ProblemReport {
         List<String> unchecked = problem.texts("unchecked");
         report.warn("Check the spelling of these applications, if they should be running",
                 unchecked.stream().filter(it -> !it.equals(UNKNOWN)).toList());
-        report.warn("An instance has not said yet which application it runs",
+        report.warn("An instance has not reported its application yet",
                 unchecked.contains(UNKNOWN) ? List.of("It is still starting, or has an earlier version of the extension.")
                         : List.of());
         return report.lines();

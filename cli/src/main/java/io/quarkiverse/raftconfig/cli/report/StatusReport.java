@@ -77,7 +77,7 @@ public final class StatusReport {
             return start + ". It is a follower"
                     + (node.has("ageMillis") ? ", and its values were confirmed " + node.text("ageMillis") + " ms ago." : ".");
         }
-        return start + ". " + (node.has("leader") ? "The leader is " + node.text("leader") + "." : "It knows no leader.");
+        return start + ". " + (node.has("leader") ? "The leader is " + node.text("leader") + "." : "No leader is known.");
     }
 
     private static void add(List<String> lines, List<String> paragraph, List<?> entries) {

@@ -51,12 +51,12 @@ record PeerEventDispatcher(SharedNodeServices services, LoopInbox inbox, Foundin
         if (request instanceof PeerRequest.Stopping) {
             return stopDelay.answer();
         } else if (!services.availability().takesPart()) {
-            return PeerResponse.failed(RequestFailure.NO_LEADER, "the node asked does not take part any more");
+            return PeerResponse.failed(RequestFailure.NO_LEADER, "the receiving node has stopped participating");
         } else if (suspended != null && needsState) {
             return PeerResponse.failed(RequestFailure.NO_LEADER, suspended.reason());
         } else if (request instanceof PeerRequest.InstallSnapshot chunk) {
             return services.affiliation().listensTo(from) ? snapshots.receive(from, chunk)
-                    : PeerResponse.failed(RequestFailure.NO_LEADER, "the node asked belongs to another cluster");
+                    : PeerResponse.failed(RequestFailure.NO_LEADER, "the receiving node belongs to another cluster");
         } else if (request instanceof PeerRequest.CompareState question) {
             return snapshots.answer(question);
         }

@@ -29,7 +29,7 @@ class ApplicationOnNodeTest {
     @Test
     void whoCanNotBeAskedIsToldWithTheReason() {
         // there is no answer
-        assertThat(failure()).startsWith("CONFLICT").contains("node " + asked + " can't be asked", "has no HTTP API");
+        assertThat(failure()).startsWith("CONFLICT").contains("node " + asked + " did not answer", "has no HTTP API");
 
         // the answer is a failure, or does not come
         cluster.node(asked).answerPeers(question -> CompletableFuture.failedFuture(new IllegalStateException("s3cret")));

@@ -61,7 +61,7 @@ class FollowerLogTest {
 
         // when the store stops and comes back
         stop(store);
-        awaitLine("RAFTCFG01244", "it accepts no connection", "revision 1");
+        awaitLine("RAFTCFG01244", "the connection attempt failed", "revision 1");
         store = startStore("first", SECRET);
         awaitLine("RAFTCFG01245", "again");
         assertThat(lines("RAFTCFG01207")).hasSize(1);

@@ -271,7 +271,7 @@ class FollowingNodesTest {
         int nobody = Ports.free();
         assertThatThrownBy(() -> follow(nobody, Map.of("peer.secret", SECRET, "startup.timeout", "500ms")))
                 .isInstanceOf(ConfigurationException.class).hasMessageContaining("startup.timeout")
-                .hasMessageContaining("waits for a node that it can follow");
+                .hasMessageContaining("waits for the store");
     }
 
     /** As that of the application, without its rules for values. */

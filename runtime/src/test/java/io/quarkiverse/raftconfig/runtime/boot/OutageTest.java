@@ -125,7 +125,7 @@ class OutageTest {
         // then it has started, and is ready after a short wait
         assertThat(Checks.started(follower)).isEqualTo(Checks.UP);
         await().atMost(ONE_MINUTE).until(() -> Checks.ready(follower).equals(Checks.UP));
-        assertThat(Checks.store(follower)).startsWith("waiting for a node that it can follow");
+        assertThat(Checks.store(follower)).startsWith("waiting for the store");
         assertThat(((FollowerNode) follower.node()).ageMillis()).isBetween(FeedTiming.START_MILLIS,
                 follower.node().nowMillis() - beforeMillis);
 

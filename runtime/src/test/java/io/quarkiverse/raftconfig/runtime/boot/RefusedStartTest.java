@@ -168,7 +168,8 @@ class RefusedStartTest {
         settings.put("startup.timeout", "1s");
         // On a slow machine, a start may time out before its first connection has failed.
         await().atMost(ONE_MINUTE).untilAsserted(
-                () -> assertRefused(start(settings), "quarkus.raft-config.startup.timeout", "a: it accepts no connection"));
+                () -> assertRefused(start(settings), "quarkus.raft-config.startup.timeout",
+                        "a: the connection attempt failed"));
     }
 
     private static ThrowingCallable start(Map<String, String> settings) {

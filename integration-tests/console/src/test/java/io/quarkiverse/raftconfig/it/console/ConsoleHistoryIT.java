@@ -200,7 +200,7 @@ class ConsoleHistoryIT {
         drop(alice, "tab.yaml", "a:\n\tb: 1\n");
         alice.sees("Line 2 begins with a tab.");
         drop(alice, "chat.yaml", "```yaml\na: 1\n```\n");
-        alice.sees("Line 1 is a fence of Markdown.");
+        alice.sees("Line 1 is a Markdown code fence.");
     }
 
     @Test

@@ -59,7 +59,7 @@ class ConsoleRestoreIT {
             other.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Restore").setExact(true)).click();
             alice.sees("From the backup");
             assertThat(alice.button("Save")).isDisabled();
-            alice.button("Use that one").click();
+            alice.button("Use their value").click();
             assertThat(alice.value()).hasValue("From the backup");
             alice.page().getByRole(AriaRole.SEARCHBOX).fill("lost.name");
             alice.sees("No property has all of these words.");

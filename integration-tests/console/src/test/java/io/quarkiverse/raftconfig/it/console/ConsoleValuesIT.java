@@ -50,7 +50,7 @@ class ConsoleValuesIT {
         Visitor alice = CONSOLE.visitor("alice");
         alice.select("values.reversed");
         assertThat(signs(alice.page().locator(".past > li"))).hasAttribute("data-sign", "U+202E");
-        alice.sees("This value has characters that nobody can see");
+        alice.sees("This value has invisible characters");
         alice.select("values.blanks");
         assertThat(signs(alice.page().locator(".past > li"))).hasCount(2);
         alice.select("values.emoji");

@@ -71,7 +71,7 @@ class ConsoleWayBackIT {
 
         Visitor alice = CONSOLE.visitor("alice").open("#/history/lights.");
 
-        assertThat(alice.find(".timeline > li", "Changed as planned")).containsText("The leader, for a plan of bob");
+        assertThat(alice.find(".timeline > li", "Changed as planned")).containsText("Planned by bob");
     }
 
     @Test

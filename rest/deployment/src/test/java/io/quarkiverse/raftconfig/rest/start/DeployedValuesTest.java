@@ -41,7 +41,7 @@ class DeployedValuesTest {
         when().get("/q/health/started").then().statusCode(200);
         await().atMost(ONE_MINUTE).until(() -> when().get("/q/health/ready").statusCode() == 200);
         when().get("/q/health/group/raft-config").then().statusCode(503)
-                .body("checks[0].data.reason", containsString("waiting for a node that it can follow"));
+                .body("checks[0].data.reason", containsString("waiting for the store"));
     }
 
     @Test

@@ -538,7 +538,7 @@ public final class FollowerNode implements Node {
         FeedStatus confirmed = now != null && isCurrent(now) ? now : null;
         return new FollowerStatus(identity, confirmed == null ? Leadership.UNKNOWN : confirmed.leadership(),
                 state.lastApplied(), state.revision(), now != null, confirmed != null, ageMillis(), isRejected(), stopping,
-                now != null ? null : "a node that it can follow" + sources.problem());
+                now != null ? null : "the store" + sources.problem());
     }
 
     @Override

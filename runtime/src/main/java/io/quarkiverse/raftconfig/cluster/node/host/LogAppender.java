@@ -247,7 +247,7 @@ public final class LogAppender {
         } else if (refused.reason() == Answer.Refusal.TRANSFERRING) {
             fail(entry, RequestFailure.NO_LEADER, "the leader is handing over the leadership");
         } else {
-            fail(entry, RequestFailure.NO_LEADER, "the node asked does not lead");
+            fail(entry, RequestFailure.NO_LEADER, "the receiving node is not the leader");
         }
     }
 
@@ -277,7 +277,7 @@ public final class LogAppender {
     }
 
     private void overwritten(Appended entry) {
-        fail(entry, RequestFailure.NO_LEADER, "the node asked lost its leadership before the write was replicated");
+        fail(entry, RequestFailure.NO_LEADER, "the receiving node lost its leadership before the write was replicated");
     }
 
     /** A snapshot up to {@code index} took the place of the log: its entries were committed or overwritten. */

@@ -38,7 +38,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * into the log. Lives on the loop.
  */
 public final class MembershipRequests extends NodeComponent {
-    private static final String NOT_LEADING = "the node asked does not lead";
+    private static final String NOT_LEADING = "the receiving node is not the leader";
     private static final String IN_PROGRESS = "another change of the members is in progress";
 
     private final MemberConnector connections;
@@ -112,7 +112,7 @@ public final class MembershipRequests extends NodeComponent {
     /** Ends a change that this leader makes by itself; those who requested another one have got an answer. */
     void end() {
         if (current != null) {
-            current.end("this node does not take part any more");
+            current.end("this node has stopped participating");
         }
     }
 

@@ -39,7 +39,7 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
  * lead rejects it, and names no other: the node that asked soon has newer information about the leader. Lives on the loop.
  */
 final class LeaderService extends NodeComponent {
-    private static final String NOT_LEADING = "the node asked does not lead";
+    private static final String NOT_LEADING = "the receiving node is not the leader";
     private static final String LATE = "the timeout expired";
 
     private final NodeMembership membership;
@@ -136,7 +136,7 @@ final class LeaderService extends NodeComponent {
         long ticket = host.awaitAnswer(reply -> answer.complete(reply instanceof Answer.ReadIndex at
                 ? new PeerResponse.ReadIndex(at.index())
                 : new PeerResponse.Failed(RequestFailure.NO_LEADER,
-                        "the node asked lost its leadership before the read was confirmed")));
+                        "the receiving node lost its leadership before the read was confirmed")));
         open.add(answer, loop.nowMillis() + read.timeoutMillis(), LATE, reason -> {
             host.forgetAnswer(ticket);
             answer.complete(new PeerResponse.Failed(RequestFailure.NO_LEADER, reason));

@@ -129,7 +129,7 @@ public final class MemberQueryService extends NodeComponent {
                 return reply.json();
             }
             throw new RequestFailedException(RequestFailure.CONFLICT,
-                    "node " + node + " can't be asked: " + reason(node, response, failure));
+                    "node " + node + " did not answer: " + reason(node, response, failure));
         });
     }
 
@@ -186,7 +186,7 @@ public final class MemberQueryService extends NodeComponent {
             return failed.reason();
         }
         return RequestFailedException.cause(failure) instanceof PeerTransport.NotConnectedException
-                ? "it is not connected with this one"
+                ? "it is not connected to this node"
                 : RequestFailedException.describe(failure);
     }
 }

@@ -45,7 +45,7 @@ final class FeedDial {
     private final ChannelGroup channels;
     private final Queue<InetSocketAddress> left;
     private final CompletableFuture<FeedLink> outcome;
-    private String reason = "its host name has no address";
+    private String reason = "its host name can't be resolved";
     /** Why this node and the one at an address don't trust each other; null if that has not happened. */
     private @Nullable String rejection;
     private boolean hasConnected;
@@ -91,7 +91,7 @@ final class FeedDial {
                         hasConnected = true;
                         attempt.begin(((ChannelFuture) connected).channel());
                     } else {
-                        failed("it accepts no connection");
+                        failed("the connection attempt failed");
                     }
                 });
     }

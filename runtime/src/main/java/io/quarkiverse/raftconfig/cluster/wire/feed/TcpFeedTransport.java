@@ -139,7 +139,7 @@ public final class TcpFeedTransport implements FeedTransport {
                         new FeedDial(loop, tls, settings, channels, resolved.getNow(), outcome).start();
                     } else {
                         outcome.completeExceptionally(
-                                new UnreachableException("its host name has no address", UnreachableException.Kind.DOWN));
+                                new UnreachableException("its host name can't be resolved", UnreachableException.Kind.DOWN));
                     }
                 }));
         return outcome;

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 enum HandshakeRefusal {
     PROTOCOL_VERSION(1, "has no protocol version in common with the other node"),
     OTHER_CLUSTER(2, "belongs to another cluster"),
-    OTHER_NODE(3, "is not the node that was dialled: an address in the members leads to another node"),
+    OTHER_NODE(3, "is not the expected node: an address in the list of members leads to another node"),
     DUPLICATE_NODE_ID(4, "has a node id that another node with another data directory uses"),
     /** Not a failure: of two connections of a pair, the other one is used. */
     ALREADY_CONNECTED(5, "is connected already"),

@@ -262,9 +262,9 @@ final class PeerDial {
     /** The reason in words, without addresses, which a message of the network would contain. */
     static String words(Throwable failure) {
         if (failure instanceof UnknownHostException) {
-            return "its host name has no address";
+            return "its host name can't be resolved";
         } else if (!accepted(failure)) {
-            return "it accepts no connection";
+            return "the connection attempt failed";
         }
         return "the connection was broken";
     }

@@ -310,10 +310,10 @@ class FeedTransportTest {
         FeedNode gone = new FeedNode("b", PeerSecurity.NONE).open();
         gone.close();
 
-        assertThat(follower.failureAt("localhost:" + gone.port())).isEqualTo("it accepts no connection");
+        assertThat(follower.failureAt("localhost:" + gone.port())).isEqualTo("the connection attempt failed");
         FeedNode nowhere = new FeedNode(PeerSecurity.NONE, List.of());
         nodes.add(nowhere);
-        assertThat(nowhere.failureAt("shop-followers:1")).isEqualTo("its host name has no address");
+        assertThat(nowhere.failureAt("shop-followers:1")).isEqualTo("its host name can't be resolved");
         assertThatThrownBy(() -> follower.dial("no-port")).hasRootCauseInstanceOf(IllegalArgumentException.class);
 
         // and where nobody answers

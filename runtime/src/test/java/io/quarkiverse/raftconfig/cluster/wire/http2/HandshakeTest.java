@@ -102,7 +102,7 @@ class HandshakeTest {
 
         // when it is dialled by that name, it refuses
         b.connectTo(wrong);
-        soon().untilAsserted(() -> assertThat(b.notConnected().get(new NodeId("c"))).contains("not the node that was dialled"));
+        soon().untilAsserted(() -> assertThat(b.notConnected().get(new NodeId("c"))).contains("not the expected node"));
         assertThat(a.connected).isEmpty();
     }
 
@@ -121,7 +121,7 @@ class HandshakeTest {
 
             // then the listener has heard it once
             assertThat(b.reasons).filteredOn(reason -> reason.startsWith("c: ")).singleElement().asString()
-                    .contains("not the node that was dialled");
+                    .contains("not the expected node");
         }
     }
 

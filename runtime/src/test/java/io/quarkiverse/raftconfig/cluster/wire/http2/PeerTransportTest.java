@@ -185,7 +185,7 @@ public class PeerTransportTest {
         }
 
         // and where no port is open, it returns the reason, without the address
-        assertThat(a.reach("127.0.0.1:1")).isEqualTo("it accepts no connection");
+        assertThat(a.reach("127.0.0.1:1")).isEqualTo("the connection attempt failed");
 
         // and its own port does not count as another node
         assertThat(a.reach("localhost:" + a.port())).isEqualTo("it leads to the node that asks");
@@ -297,7 +297,7 @@ public class PeerTransportTest {
         // then the other one reports it, once
         soon().untilAsserted(() -> assertThat(a.unreachable).containsExactly(b.replica));
         soon().untilAsserted(() -> assertThat(a.notConnected()).containsOnlyKeys(b.replica.node()));
-        assertThat(a.notConnected().get(b.replica.node())).contains("accepts no connection");
+        assertThat(a.notConnected().get(b.replica.node())).contains("the connection attempt failed");
 
         // and when it is back, they connect, whatever number of attempts failed meanwhile
         TransportNode again = make("b", TransportNode.settings(port)).open();

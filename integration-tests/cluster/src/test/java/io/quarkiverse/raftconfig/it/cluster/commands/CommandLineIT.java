@@ -31,7 +31,8 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
- * The commands of {@code docs/how-to/change-values.md}, {@code files.md}, {@code store.md} and {@code operations.md}. Staging is
+ * The commands of {@code docs/how-to/change-values.md}, {@code files.md}, {@code store.md} and {@code operations.md}. Staging
+ * is
  * a store of three members, which the shop follows as {@code orders}. Production has one member, and no service.
  */
 @Tag("processes")
@@ -335,7 +336,8 @@ class CommandLineIT {
     /** A block of the manual, after the lines that set up its terminal. */
     private static String onKubernetes(String heading, int index) {
         return KUBECTL
-                + StorePage.blocks("Reach its API").get(1).replace("http://127.0.0.1:8090", StoreMembers.urls(STAGING.replicas()))
+                + StorePage.blocks("Reach its API").get(1).replace("http://127.0.0.1:8090",
+                        StoreMembers.urls(STAGING.replicas()))
                 + StorePage.blocks(heading).get(index);
     }
 

@@ -83,7 +83,8 @@ class GitPageIT {
         Api.write(STAGING, "shop.discount-percent", "10");
         // Each test has sources of its own, which are paths in the repository.
         run("git init -q .. && git checkout -q -b main").success();
-        assertThat(run(block("Keep the values in Git", "shell", 0)).success()).contains(": no changes.", "= shop.discount-percent");
+        assertThat(run(block("Keep the values in Git", "shell", 0)).success()).contains(": no changes.",
+                "= shop.discount-percent");
     }
 
     @Test

@@ -261,9 +261,10 @@ class KubernetesHelmIT {
                     """.formatted(kind, kind.toLowerCase(Locale.ROOT), group));
             store.shell("kubectl apply -f kind.yaml && kubectl wait --for=condition=established -f kind.yaml");
         }
-        store.write("values.yaml", VALUES + block("Let people in", 0) + block("OpenID Connect with Helm", 1) + block("Monitor it", 0)
-                + block("Use the Gateway API", 0) + block("The chart in a service mesh", 0)
-                + block("Keep backups, and close ports", 0) + "openShift: true\n");
+        store.write("values.yaml",
+                VALUES + block("Let people in", 0) + block("OpenID Connect with Helm", 1) + block("Monitor it", 0)
+                        + block("Use the Gateway API", 0) + block("The chart in a service mesh", 0)
+                        + block("Keep backups, and close ports", 0) + "openShift: true\n");
 
         // when
         String accepted = store

@@ -59,7 +59,8 @@ class DeploymentIT {
             Api.write(shop.get(0), "shop.discount-percent", "10");
 
             // when two pods of the orders are started with a token, then they are ready, and read both
-            Map<String, String> environment = Manifests.documented(DOCS.resolve("reference/followers.md"), token(pods.secret()));
+            Map<String, String> environment = Manifests.documented(DOCS.resolve("reference/followers.md"),
+                    token(pods.secret()));
             environment.replaceAll((name, value) -> value.replace(PORT, port));
             scale(FEW, environment, pods.jvmOptions());
             awaitAll(shop, "Your orders, 10 % off");
