@@ -56,7 +56,7 @@
                 <artifactId>quarkus-maven-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- The service of docs/how-to/store.md. -->
+                        <!-- The service of docs/how-to/followers.md. -->
                         <configuration>
                             <properties>
                                 <quarkus.package.output-directory>orders/quarkus-app</quarkus.package.output-directory>

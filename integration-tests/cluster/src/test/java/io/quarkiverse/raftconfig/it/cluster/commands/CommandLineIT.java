@@ -70,7 +70,7 @@ class CommandLineIT {
         SHELL.set("RAFT_CONFIG_USER", "admin");
         SHELL.set("RAFT_CONFIG_PASSWORD", "of-admin");
 
-        SHELL.run(onKubernetes("Let a service follow", 1)).success();
+        SHELL.run(onKubernetes("Connect a service on Kubernetes", 1)).success();
         ORDERS.set("QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN", Files.readString(HOME.resolve("raft-config-follow-token-orders")));
         ORDERS.start();
         ORDERS.awaitReady(Cluster.START_TIMEOUT);

@@ -29,7 +29,7 @@ import io.restassured.path.json.JsonPath;
 @Tag("kubernetes")
 class KubernetesHelmIT {
 
-    private static final String VALUES = block("Install the store", 1).replace("registry.example.com", "docker.io/library");
+    private static final String VALUES = block("Install it with Helm", 1).replace("registry.example.com", "docker.io/library");
     private static final String KEYS = "kubectl -n config get secret raft-config-peers raft-config-secrets-key raft-config-env "
             + "raft-config-backup -o jsonpath={.items[*].data}";
     private static final String BANK = "quarkus.rest-client.bank.url";
@@ -73,7 +73,7 @@ class KubernetesHelmIT {
     @Test
     void theStoreKeepsItsSecretsFromInstallToUninstallAndBack() throws IOException {
         // given a store with a secret, and a service that uses it
-        String notes = store.shell(block("Install the store", 2));
+        String notes = store.shell(block("Install it with Helm", 2));
         System.out.println(notes);
         assertThat(notes).contains("port-forward service/raft-config 8090:80", "follow=raft-config-peers.config:7431");
         String keys = store.shell(KEYS);
@@ -96,7 +96,7 @@ class KubernetesHelmIT {
         assertThat(status().getString("storeName")).isEqualTo("upgraded");
 
         // when it is scaled to five and back, then the new members get its values
-        store.shell(block("Add members", 0));
+        store.shell(block("Scale on Kubernetes", 0));
         await().atMost(PATIENCE).until(() -> status().getList("membership.learners").size() == 2);
         assertThat(store.asAdmin("raft-config status")).contains("raft-config-3", "raft-config-4");
         store.shell(block("Change a setting, or upgrade", 1));
@@ -115,7 +115,7 @@ class KubernetesHelmIT {
         assertThat(store.shell("head -c 8 store.backup")).isEqualTo("RAFTCFBK");
 
         // when it is installed again, then a new pod of the service connects with the old token, and reads the secret
-        store.shell(block("Install the store", 2));
+        store.shell(block("Install it with Helm", 2));
         assertThat(store.shell(KEYS)).isEqualTo(keys);
         store.shell("""
                 kubectl -n shop scale deployment/orders --replicas=0
@@ -127,7 +127,7 @@ class KubernetesHelmIT {
     @Test
     void threeUpgradesUnderWritesAndTrialsChangeNoResult() {
         // given a store with the defaults of the chart, and a service that has customers and checks each write
-        store.shell(block("Install the store", 2));
+        store.shell(block("Install it with Helm", 2));
         store.deploy("deployment", "orders");
         String address = store.address("config", "raft-config");
         String login = login();
@@ -262,7 +262,7 @@ class KubernetesHelmIT {
             store.shell("kubectl apply -f kind.yaml && kubectl wait --for=condition=established -f kind.yaml");
         }
         store.write("values.yaml",
-                VALUES + block("Let people in", 0) + block("OpenID Connect with Helm", 1) + block("Monitor it", 0)
+                VALUES + block("Let people in", 0) + block("OpenID Connect with Helm", 1) + block("Metrics and alerts", 0)
                         + block("Use the Gateway API", 0) + block("The chart in a service mesh", 0)
                         + block("Keep backups, and close ports", 0) + "openShift: true\n");
 

@@ -33,7 +33,7 @@ class KubernetesHelmPageIT {
     private static final String RELEASED = "6beb7a6c";
     private static final String CREATE = "kubectl create namespace config\n";
     private static final String RESTRICT = "kubectl label namespace config pod-security.kubernetes.io/enforce=restricted\n";
-    private static final String VALUES = block("Install the store", 1);
+    private static final String VALUES = block("Install it with Helm", 1);
     private static final String UPGRADE = block("Change a setting, or upgrade", 1);
     private static final String TYPO = "  quarkus.raft-config.checks.timeout: 3sec\n";
     private static final String SETTINGS = "src/main/resources/application.properties";
@@ -77,7 +77,7 @@ class KubernetesHelmPageIT {
     void theNotesAndTheManualLeadFromTheInstallationToARestore() throws IOException {
         store.write("values.yaml", VALUES);
         try {
-            followTheNotes(store.shell(block("Install the store", 2)));
+            followTheNotes(store.shell(block("Install it with Helm", 2)));
             replaceTheToken();
             addASettingAndAUser();
             mistypeASetting();
@@ -101,7 +101,7 @@ class KubernetesHelmPageIT {
 
         // The service was built with the address of the sample, and the lines of the notes after it.
         List<String> lines = code.get(4).lines().map(String::strip).toList();
-        assertThat(lines).isEqualTo(StorePage.blocks("Let a service follow").get(0).lines().toList());
+        assertThat(lines).isEqualTo(StorePage.blocks("Connect a service on Kubernetes").get(0).lines().toList());
         String ofSample = Files.readAllLines(StorePage.ROOT.resolve("examples/orders").resolve(SETTINGS)).stream()
                 .filter(it -> it.contains(".follow=")).findFirst().orElseThrow();
         assertThat(Files.readString(SERVICES.resolveSibling(SETTINGS))

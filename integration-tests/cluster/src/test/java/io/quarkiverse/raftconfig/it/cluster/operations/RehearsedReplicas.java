@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
- * As {@link ThreeReplicas}, but made for quick restarts, as docs/how-to/operations.md says: each begins with an archive of the
+ * As {@link ThreeReplicas}, but made for quick restarts, as docs/reference/members.md says: each begins with an archive of the
  * classes
  * that one needed which followed, led and handed over.
  */
