@@ -131,7 +131,7 @@ class KubernetesHelmPageIT {
     }
 
     private static void addASettingAndAUser() throws IOException {
-        String password = store.shell(block("Add a user", 0) + "echo $OLGA_PASSWORD").lines().reduce("", (a, b) -> b);
+        String password = store.shell(block("Add a user with Helm", 0) + "echo $OLGA_PASSWORD").lines().reduce("", (a, b) -> b);
         store.shell(block("Keep a copy", 0));
         store.write("values.yaml", changedValues());
         store.shell(UPGRADE);
@@ -195,7 +195,7 @@ class KubernetesHelmPageIT {
 
     private static String changedValues() {
         return VALUES.substring(0, VALUES.indexOf("settings:")) + block("Change a setting, or upgrade", 0)
-                + block("Add a user", 1);
+                + block("Add a user with Helm", 1);
     }
 
     @ParameterizedTest
