@@ -78,7 +78,7 @@ class DocsTest {
         // These show a typo, secrets that the sample does not read, and a name that an environment variable sets.
         List<String> missingOnPurpose = List.of("shop.baner", "max-itmes", "bank.key", "mail.password", "region");
 
-        for (String page : List.of("how-to/change-values", "how-to/safe-changes", "how-to/flags", 
+        for (String page : List.of("how-to/change-values", "how-to/safe-changes", "how-to/flags",
                 "how-to/webhooks", "how-to/other-applications", "concepts/which-value-wins")) {
             assertThat(set.matcher(Files.readString(ROOT.resolve("docs/" + page + ".md"))).results().map(it -> it.group(1)))
                     .as(page).filteredOn(name -> !missingOnPurpose.contains(name)).isNotEmpty()

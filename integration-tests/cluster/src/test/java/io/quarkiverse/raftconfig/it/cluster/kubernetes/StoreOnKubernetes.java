@@ -50,7 +50,8 @@ final class StoreOnKubernetes implements AutoCloseable {
     void deploy(String kind, String name) {
         Path target = SERVICES.resolve(name);
         kubernetes.images(name, target.resolve("quarkus-app"));
-        asAdmin(StorePage.blocks("Connect a service on Kubernetes").get(1).replace("orders", name).replace("target", "'" + target + "'"));
+        asAdmin(StorePage.blocks("Connect a service on Kubernetes").get(1).replace("orders", name).replace("target",
+                "'" + target + "'"));
         shell("kubectl -n shop rollout status " + kind + "/" + name);
         assertThat(shell("kubectl -n shop get pods --selector=raft-config.quarkiverse.io/follower=true")).contains(name);
         assertThat(bankOf("shop", name)).isEqualTo("old");
