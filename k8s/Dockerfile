@@ -1,6 +1,7 @@
 # An image of the application that starts in about half the time, because it has an archive of the application's classes. The
 # archive works only with the JVM and the files that it was made with, so it is made in the image: the application starts as in
-# an integration test, without a store, and gets some requests. "Starting quickly" in docs/how-to/operations.md shows the same without a container.
+# an integration test, without a store, and gets some requests. "Start faster" in docs/how-to/followers.md shows the same without
+# a container.
 #
 # The application needs quarkus-raft-config-embedded or -client, which have the health checks. In its directory:
 #   ./mvnw package -Dquarkus.package.jar.type=aot-jar

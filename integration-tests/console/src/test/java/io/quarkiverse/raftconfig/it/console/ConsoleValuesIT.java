@@ -50,7 +50,7 @@ class ConsoleValuesIT {
         Visitor alice = CONSOLE.visitor("alice");
         alice.select("values.reversed");
         assertThat(signs(alice.page().locator(".past > li"))).hasAttribute("data-sign", "U+202E");
-        alice.sees("This value has characters that nobody can see");
+        alice.sees("This value has invisible characters");
         alice.select("values.blanks");
         assertThat(signs(alice.page().locator(".past > li"))).hasCount(2);
         alice.select("values.emoji");
@@ -173,7 +173,7 @@ class ConsoleValuesIT {
         Visitor alice = CONSOLE.visitor("alice");
         alice.go("Cluster");
         alice.button("Remove…").first().click();
-        alice.sees("Afterwards, if one node fails, nothing can be changed any more.");
+        alice.sees("Afterwards, if one voter fails, nothing can be changed any more.");
         alice.dialogButton("Cancel").click();
     }
 

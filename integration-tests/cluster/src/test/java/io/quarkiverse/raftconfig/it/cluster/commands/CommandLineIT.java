@@ -31,7 +31,8 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.StorePage;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
- * The commands of {@code docs/how-to/cli.md}, {@code change-values.md}, {@code store.md} and {@code operations.md}. Staging is
+ * The commands of {@code docs/how-to/change-values.md}, {@code files.md}, {@code store.md} and {@code operations.md}. Staging
+ * is
  * a store of three members, which the shop follows as {@code orders}. Production has one member, and no service.
  */
 @Tag("processes")
@@ -62,14 +63,14 @@ class CommandLineIT {
         STAGING.start();
         PRODUCTION.start();
         Files.writeString(Files.createDirectories(HOME.resolve(".config/raft-config")).resolve("stores.properties"),
-                block("how-to/cli.md", "Stores and logins", 0)
+                block("how-to/change-values.md", "Set up the command", 1)
                         .replaceFirst("https://a.*", StoreMembers.urls(STAGING.replicas()))
                         .replace("https://config.example.com", StoreMembers.urls(PRODUCTION.replicas())));
         SHELL.set("RAFT_CONFIG_STAGING_PASSWORD", "of-ann");
         SHELL.set("RAFT_CONFIG_USER", "admin");
         SHELL.set("RAFT_CONFIG_PASSWORD", "of-admin");
 
-        SHELL.run(onKubernetes("Let a service follow", 1)).success();
+        SHELL.run(onKubernetes("Connect a service on Kubernetes", 1)).success();
         ORDERS.set("QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN", Files.readString(HOME.resolve("raft-config-follow-token-orders")));
         ORDERS.start();
         ORDERS.awaitReady(Cluster.START_TIMEOUT);
@@ -100,7 +101,7 @@ class CommandLineIT {
                 block(page, "Store a secret", 0),
                 block(page, "Remove a value", 0).strip() + " --dry-run",
                 block(page, "See what is stored", 2),
-                block(page, "See who changed what", 0),
+                block(page, "Read the history", 0),
                 block(page, "See what a service uses", 0)).map(it -> SHELL.runChecked(it).success()).toList();
 
         assertThat(printed.get(0)).contains("~ shop.banner: ", "\"Sale\" (live");
@@ -122,16 +123,14 @@ class CommandLineIT {
     @Test
     void triesAValueAndShowsWhyTheApplicationRejectsAnother() {
         // when a value is tried under requests, then the steps are shown
-        String trial = onKubernetes("Change a value", 0).replace("quarkus.rest-client.bank.url", "shop.banner")
-                .replace("--trial", "--trial 10s");
+        String trial = AS_ADMIN + "raft-config set shop.banner https://bank.example.com --app orders --trial 10s";
         CompletableFuture<Shell.Run> run = CompletableFuture.supplyAsync(() -> SHELL.runChecked(trial));
         soon().atMost(Cluster.START_TIMEOUT).until(() -> !Api.injectedBanner(ORDERS).isEmpty() && run.isDone());
         assertThat(run.join().success()).contains("Trying on one instance", "Tried on:\n= orders on ", "HTTP requests");
         assertThat(SHELL.run("raft-config get shop.banner --app orders").success()).isEqualTo("https://bank.example.com\n");
 
         // and a value that it can't use is rejected with its reason
-        assertThat(
-                SHELL.runChecked(onKubernetes("Change a value", 1).replace("sync.every", "shop.discount-percent")).failure(1))
+        assertThat(SHELL.runChecked(AS_ADMIN + "raft-config set shop.discount-percent banana --app orders").failure(1))
                 .contains("can't be used by the application orders: it must be a whole number");
     }
 
@@ -159,8 +158,8 @@ class CommandLineIT {
                 echo canary | raft-config set bank.key --app billing --secret
                 echo canary | raft-config set mail.key --app billing --secret
                 echo own | raft-config set mail.key --app billing --secret --store production""").success();
-        String diff = block("how-to/cli.md", "Compare and promote", 0).replace("orders", "billing").strip();
-        String promote = block("how-to/cli.md", "Compare and promote", 2).replace("orders", "billing").strip() + " --force";
+        String diff = block("how-to/files.md", "Compare and promote", 0).replace("orders", "billing").strip();
+        String promote = block("how-to/files.md", "Compare and promote", 2).replace("orders", "billing").strip() + " --force";
         assertThat(SHELL.run(diff + " --exit-code").failure(6))
                 .contains("4 differences", "+ bank.key: (secret)", "+ size: \"1\"")
                 .doesNotContain("mail.key");
@@ -334,12 +333,12 @@ class CommandLineIT {
         }
     }
 
-    /** A block of the page about the store, after the lines that set up its terminal. */
+    /** A block of the manual, after the lines that set up its terminal. */
     private static String onKubernetes(String heading, int index) {
         return KUBECTL
-                + block("how-to/store.md", "Reach its API", 1).replace("http://127.0.0.1:8090",
+                + StorePage.blocks("Reach its API").get(1).replace("http://127.0.0.1:8090",
                         StoreMembers.urls(STAGING.replicas()))
-                + block("how-to/store.md", heading, index);
+                + StorePage.blocks(heading).get(index);
     }
 
     private static String block(String page, String heading, int index) {

@@ -33,7 +33,7 @@ class KubernetesHelmPageIT {
     private static final String RELEASED = "6beb7a6c";
     private static final String CREATE = "kubectl create namespace config\n";
     private static final String RESTRICT = "kubectl label namespace config pod-security.kubernetes.io/enforce=restricted\n";
-    private static final String VALUES = block("Install the store", 1);
+    private static final String VALUES = block("Install it with Helm", 1);
     private static final String UPGRADE = block("Change a setting, or upgrade", 1);
     private static final String TYPO = "  quarkus.raft-config.checks.timeout: 3sec\n";
     private static final String SETTINGS = "src/main/resources/application.properties";
@@ -77,7 +77,7 @@ class KubernetesHelmPageIT {
     void theNotesAndTheManualLeadFromTheInstallationToARestore() throws IOException {
         store.write("values.yaml", VALUES);
         try {
-            followTheNotes(store.shell(block("Install the store", 2)));
+            followTheNotes(store.shell(block("Install it with Helm", 2)));
             replaceTheToken();
             addASettingAndAUser();
             mistypeASetting();
@@ -101,7 +101,7 @@ class KubernetesHelmPageIT {
 
         // The service was built with the address of the sample, and the lines of the notes after it.
         List<String> lines = code.get(4).lines().map(String::strip).toList();
-        assertThat(lines).isEqualTo(StorePage.blocks("Let a service follow").get(0).lines().toList());
+        assertThat(lines).isEqualTo(StorePage.blocks("Connect a service on Kubernetes").get(0).lines().toList());
         String ofSample = Files.readAllLines(StorePage.ROOT.resolve("examples/orders").resolve(SETTINGS)).stream()
                 .filter(it -> it.contains(".follow=")).findFirst().orElseThrow();
         assertThat(Files.readString(SERVICES.resolveSibling(SETTINGS))
@@ -131,8 +131,8 @@ class KubernetesHelmPageIT {
     }
 
     private static void addASettingAndAUser() throws IOException {
-        String password = store.shell(block("Add a user", 0) + "echo $OLGA_PASSWORD").lines().reduce("", (a, b) -> b);
-        store.shell(block("Keep the keys", 0));
+        String password = store.shell(block("Add a user with Helm", 0) + "echo $OLGA_PASSWORD").lines().reduce("", (a, b) -> b);
+        store.shell(block("Keep a copy", 0));
         store.write("values.yaml", changedValues());
         store.shell(UPGRADE);
 
@@ -142,7 +142,7 @@ class KubernetesHelmPageIT {
                 .contains("bank.url");
 
         store.write("client-secret.txt", "of-the-client\r\n");
-        store.shell(block("Let people in", 1));
+        store.shell(block("OpenID Connect with Helm", 0));
         assertThat(secret("raft-config-oidc", "client-secret")).isEqualTo("of-the-client");
     }
 
@@ -183,9 +183,9 @@ class KubernetesHelmPageIT {
                 kubectl -n shop wait --for=delete pod --selector=app.kubernetes.io/name=orders --timeout=2m""");
         deleteTheNamespace();
 
-        store.shell(block("Restore a backup", 0).replace(CREATE, CREATE + RESTRICT));
-        store.shell(block("Let people in", 1) + block("Restore a backup", 1));
-        assertThat(store.asAdmin(block("Restore a backup", 2))).contains("Restored revision");
+        store.shell(block("Restore with the chart", 0).replace(CREATE, CREATE + RESTRICT));
+        store.shell(block("OpenID Connect with Helm", 0) + block("Restore with the chart", 1));
+        assertThat(store.asAdmin(block("Restore with the chart", 2))).contains("Restored revision");
 
         // A new pod connects with the replaced token, and reads the secret.
         store.shell("kubectl -n shop scale deployment/orders --replicas=1");
@@ -195,7 +195,7 @@ class KubernetesHelmPageIT {
 
     private static String changedValues() {
         return VALUES.substring(0, VALUES.indexOf("settings:")) + block("Change a setting, or upgrade", 0)
-                + block("Add a user", 1);
+                + block("Add a user with Helm", 1);
     }
 
     @ParameterizedTest
@@ -342,6 +342,6 @@ class KubernetesHelmPageIT {
     }
 
     private static String block(String heading, int index) {
-        return StorePage.blocks("how-to/helm.md", heading).get(index).replace("registry.example.com", "docker.io/library");
+        return StorePage.blocks(heading).get(index).replace("registry.example.com", "docker.io/library");
     }
 }

@@ -193,7 +193,7 @@ class ChartIT {
     @Test
     void thePodsOfAllJobsGetAnnotationsAndLabels() throws IOException {
         List<JsonNode> jobs = jobs(
-                render(block("Run it in a service mesh") + "jobPodLabels: {sidecar.istio.io/inject: 'true'}"));
+                render(block("The chart in a service mesh") + "jobPodLabels: {sidecar.istio.io/inject: 'true'}"));
 
         assertThat(jobs).hasSize(3).extracting(it -> it.findValue("template").path("metadata")).allSatisfy(pod -> {
             assertThat(pod.path("annotations").path("linkerd.io/inject").asText()).isEqualTo("disabled");
@@ -208,7 +208,7 @@ class ChartIT {
     @Test
     void theIngressAndTheRoutePassOnTheLogoutOfTheManual() throws IOException {
         String logout = Pattern.compile("`(quarkus.oidc.logout.path=.*?)`")
-                .matcher(Files.readString(StorePage.ROOT.resolve("docs/how-to/store.md"))).results().findFirst().orElseThrow()
+                .matcher(Files.readString(StorePage.ROOT.resolve("docs/how-to/logins.md"))).results().findFirst().orElseThrow()
                 .group(1);
         String values = block("Let people in") + block("Use the Gateway API");
 
@@ -224,7 +224,7 @@ class ChartIT {
 
     @Test
     void behindARouteTheStoreKnowsItsAddressAndThatItHasTls() throws IOException {
-        String oidc = StorePage.blocks("how-to/helm.md", "Let people in").get(2);
+        String oidc = StorePage.blocks("OpenID Connect with Helm").get(1);
 
         List<JsonNode> rendered = render(block("Use the Gateway API") + oidc);
 
@@ -284,7 +284,7 @@ class ChartIT {
     }
 
     private static String block(String heading) {
-        return StorePage.blocks("how-to/helm.md", heading).get(0);
+        return StorePage.blocks(heading).get(0);
     }
 
     private List<JsonNode> render(String values) throws IOException {
