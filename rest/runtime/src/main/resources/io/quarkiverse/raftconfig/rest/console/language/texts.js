@@ -186,8 +186,7 @@ export const texts = {
         changed: 'Changed',
         changedBy: 'Changed by {by}',
         name: 'Name',
-        nameHint:
-            'Segments separated by dots. Begin with %prod. or another profile for a value that only that profile uses.',
+        nameHint: 'Segments separated by dots. Begin with %prod. or another profile for a value that only that profile uses.',
         levelsHint: 'Log levels can be changed here too, for instance for some minutes:',
         next: 'Next',
         ownNameHint: 'The name as {application} reads it, without a profile.',
