@@ -35,6 +35,15 @@ public interface ConfigStore {
      */
     Property put(String name, String value, WriteOptions options);
 
+    /**
+     * Returns a view of this store whose {@linkplain WriteOptions#withTrial trials} pass in spite of these objections, and of
+     * no others. For a value that is meant to refuse more requests, for instance:
+     * {@code store.accepting(REFUSALS).put(name, value, options)}. This store does not change.
+     */
+    default ConfigStore accepting(TrialObjection... objections) {
+        return this;
+    }
+
     /** Removes a property. Returns false if it did not exist. */
     default boolean delete(String name) {
         return delete(name, WriteOptions.DEFAULTS);

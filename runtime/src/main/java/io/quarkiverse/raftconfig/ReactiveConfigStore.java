@@ -28,6 +28,11 @@ public interface ReactiveConfigStore {
     /** As {@link ConfigStore#put(String, String, WriteOptions)}. */
     Uni<Property> put(String name, String value, WriteOptions options);
 
+    /** As {@link ConfigStore#accepting}. */
+    default ReactiveConfigStore accepting(TrialObjection... objections) {
+        return this;
+    }
+
     /** As {@link ConfigStore#delete(String)}. */
     default Uni<Boolean> delete(String name) {
         return delete(name, WriteOptions.DEFAULTS);

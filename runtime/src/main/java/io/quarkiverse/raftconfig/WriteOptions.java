@@ -140,7 +140,8 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
     /**
      * Lets instances try the new values before they are written: first one of each application, then all. If one of them fails
      * or refuses more requests than before, gets slower, logs more errors, is no longer ready or disappears, nothing is
-     * written: the write fails with {@link Refused} or {@link TrialFailed}. Not possible for writes with a {@link Comparison},
+     * written: the write fails with {@link Refused} or {@link TrialFailed}. {@link ConfigStore#accepting} accepts intended
+     * harm. Not possible for writes with a {@link Comparison},
      * for rollbacks, and on nodes that follow a cluster.
      *
      * @param trial how long this takes, {@link #TRIAL_MIN} to {@link #TRIAL_MAX}. Before that, the instances are observed

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.reason;
 
+import java.util.Locale;
+
 import org.jspecify.annotations.Nullable;
 
 /** The ways out that the exceptions of the Java API name. */
@@ -12,6 +14,10 @@ final class JavaHints {
         return switch (reason.knownCode()) {
             case NAME_RESERVED -> "To plan its change, use WriteOptions.withAt or withUntil";
             case TRIAL_UNJUDGED -> "To write the values anyway, use WriteOptions.acceptingUnjudged";
+            case TRIAL_OBJECTED -> reason.arguments().containsKey("objections")
+                    ? "If that is intended, write with ConfigStore.accepting("
+                            + reason.arguments().get("objections").toUpperCase(Locale.ROOT).replace(",", ", ") + ")"
+                    : null;
             case UNKNOWN_NAME, UNCONFIRMED_SETTING, UNCHECKED, SECRET_WITHHELD, SECRET_UNCOVERED, SECRET_UNREADABLE,
                     SECRET_READER_SILENT ->
                 "The Java API can't skip this check, but the HTTP API of a member can";

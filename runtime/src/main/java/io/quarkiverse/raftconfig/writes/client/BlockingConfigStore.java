@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.TrialObjection;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
@@ -29,8 +30,22 @@ import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.writes.model.TrialBeforeWrite;
 import io.smallrye.mutiny.Uni;
 
-/** {@link ConfigStore} on this node. */
-public record BlockingConfigStore(ConfigClient client, CallingThread thread) implements ConfigStore {
+/**
+ * {@link ConfigStore} on this node.
+ *
+ * @param accepted the objections in spite of which its trials pass
+ */
+public record BlockingConfigStore(ConfigClient client, CallingThread thread,
+        List<TrialObjection> accepted) implements ConfigStore {
+
+    public BlockingConfigStore(ConfigClient client, CallingThread thread) {
+        this(client, thread, List.of());
+    }
+
+    @Override
+    public ConfigStore accepting(TrialObjection... objections) {
+        return new BlockingConfigStore(client, thread, List.of(objections));
+    }
 
     @Override
     public Optional<Property> get(String name, ReadOptions options) {
@@ -140,9 +155,9 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread) imp
     private <T> T write(Function<ReactiveConfigStore, Uni<T>> call, WriteOptions options) {
         Duration timeout = client.limits().request(options.timeout()).multipliedBy(options.awaitsBeans() ? 2 : 1)
                 .plus(TrialBeforeWrite.longest(options));
-        TrialBeforeWrite trial = TrialBeforeWrite.of(options);
+        TrialBeforeWrite trial = TrialBeforeWrite.of(options, accepted);
         try {
-            return await(client -> call.apply(new UniConfigStore(client, trial)), timeout, OutcomeUnknown::new);
+            return await(client -> call.apply(new UniConfigStore(client, unused -> trial)), timeout, OutcomeUnknown::new);
         } finally {
             if (trial != null) {
                 trial.takeBack();

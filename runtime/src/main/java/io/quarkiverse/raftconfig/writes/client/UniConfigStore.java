@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.writes.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -18,6 +19,7 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.TrialObjection;
 import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
@@ -40,11 +42,18 @@ import io.smallrye.mutiny.Uni;
 /**
  * {@link ReactiveConfigStore} on this node.
  *
- * @param trial of the one write that is made through this store; null if each write gets that of its options
+ * @param trials gives a write its trial; null for none
  */
-public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite trial) implements ReactiveConfigStore {
+public record UniConfigStore(ConfigClient client,
+        Function<WriteOptions, @Nullable TrialBeforeWrite> trials) implements ReactiveConfigStore {
     public UniConfigStore(ConfigClient client) {
-        this(client, null);
+        this(client, options -> TrialBeforeWrite.of(options, List.of()));
+    }
+
+    @Override
+    public ReactiveConfigStore accepting(TrialObjection... objections) {
+        List<TrialObjection> accepted = List.of(objections);
+        return new UniConfigStore(client, options -> TrialBeforeWrite.of(options, accepted));
     }
 
     @Override
@@ -101,7 +110,7 @@ public record UniConfigStore(ConfigClient client, @Nullable TrialBeforeWrite tri
         Uni<CompletedWrite> made = client.by(options)
                 .flatMap(by -> send(write(ChangeWrite.KIND, transaction.named(by), options).with(Write.Option.UNSTATED_INTENT)
                         .scheduled(WriteSchedule.of(options.at(), options.until()))
-                        .tried(trial != null ? trial : TrialBeforeWrite.of(options))));
+                        .tried(trials.apply(options))));
         return awaitingBeans(made.map(completed -> clear(completed.applied())), Outcome.Applied::revision, options);
     }
 

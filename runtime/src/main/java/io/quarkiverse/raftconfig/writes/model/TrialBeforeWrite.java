@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.TrialObjection;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.follow.ObjectionKind;
@@ -47,10 +48,11 @@ public final class TrialBeforeWrite {
     }
 
     /** Null if {@code options} have none. */
-    public static @Nullable TrialBeforeWrite of(WriteOptions options) {
+    public static @Nullable TrialBeforeWrite of(WriteOptions options, List<TrialObjection> accepted) {
         Duration duration = options.trial();
         return duration == null ? null
-                : new TrialBeforeWrite(duration, options.leftOut(), options.acceptsUnjudged(), List.of(),
+                : new TrialBeforeWrite(duration, options.leftOut(), options.acceptsUnjudged(),
+                        accepted.stream().map(it -> ObjectionKind.valueOf(it.name())).distinct().sorted().toList(),
                         progress -> {
                         });
     }
