@@ -8,7 +8,12 @@ public final class RevisionMismatch extends RaftConfigException {
     private final long currentRevision;
 
     public RevisionMismatch(String name, long currentRevision) {
-        super(message(name, currentRevision), null);
+        this(name, currentRevision, message(name, currentRevision));
+    }
+
+    /** With a message that says why the revision was expected. */
+    public RevisionMismatch(String name, long currentRevision, String message) {
+        super(message, null);
         this.name = name;
         this.currentRevision = currentRevision;
     }

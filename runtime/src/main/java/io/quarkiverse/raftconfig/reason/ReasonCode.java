@@ -150,7 +150,7 @@ public enum ReasonCode {
     APPROVAL_UNAVAILABLE("The change needs the approval of a second person, but {text}"),
     OWN_PROPOSAL("Proposal {revision} needs the approval of somebody other than its author, {author}"),
     PROPOSAL_OUTDATED("Proposal {revision} can't be approved any more: it has ended, or one of its properties was "
-            + "written since"),
+            + "written since. Nothing was written by this request"),
     /** The begin or the end of the change is too early or too late. */
     INVALID_TIME("{text}"),
     END_PLANNED("has a value that ends at {at}. No other change can be planned before that: wait, or cancel the "

@@ -149,14 +149,15 @@ public final class TrialCoordinator {
                     "nothing has used the new values, so nobody knows whether they work. Only this was checked: " + all;
                 case OBJECTED -> all;
                 case NOT_COMPARABLE ->
-                    "instances have problems with the new values, but so have those without them. Solve these "
-                            + "problems first, or write the values without a trial: " + all;
-                case LOST -> "the trial has ended without a result: " + all;
-                case OVERTAKEN -> "somebody has changed one of the properties meanwhile";
-                case TAKEN_BACK -> "the trial was taken back";
+                    "instances have problems with the new values, but so have those without them. Nothing was written. "
+                            + "Solve these problems first, or write the values without a trial: " + all;
+                case LOST -> "the trial has ended without a result: " + all + ". Nothing was written";
+                case OVERTAKEN -> "somebody has changed one of the properties during the trial. Nothing was written";
+                case TAKEN_BACK -> "the trial was taken back. Nothing was written";
                 case STOPPING -> "the member that coordinates the trial stops. Nothing was written. Send the write again";
-                case BUSY -> "another trial is in progress. Try again when it has ended";
-                case NOBODY -> "no instance is ready to try the values. Try again when their health checks are UP";
+                case BUSY -> "another trial is in progress. Nothing was written. Try again when it has ended";
+                case NOBODY ->
+                    "no instance is ready to try the values. Nothing was written. Try again when their health checks are UP";
                 case NOT_WRITTEN ->
                     "all instances were fine, but the write that followed has failed, or its outcome is unknown";
             };

@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.cluster.follow.ObjectionKind;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
 import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -94,7 +95,8 @@ final class TrialRunner {
             PendingWrite pending, long revision, Supplier<CompletableFuture<CompletedWrite>> write) {
         if (!(nodeClient.node() instanceof MemberNode node)) {
             throw WriteErrors.refused("trial", ReasonCode.NOT_POSSIBLE
-                    .of("is only possible on a member, and this node follows the members. Send the write to one of them"));
+                    .of("is only possible on a member, and this node follows the members. Nothing was written. "
+                            + "Send the write to one of them"));
         }
         List<String> names = transaction.changes().stream().map(Change::name).toList();
         long proposal = pending.write.kind().approvedProposal();
@@ -109,7 +111,10 @@ final class TrialRunner {
                 throw failure(verdict, names, node.state());
             }
             pending.setCheckResults(pending.checkResults.alsoUnchecked(trial.untried()));
-            return write.get();
+            return write.get().exceptionallyCompose(failure -> CompletableFuture
+                    .failedFuture(
+                            RequestFailedException.unwrapped(failure) instanceof RevisionMismatch mismatch ? overtaken(mismatch)
+                                    : failure));
         }, pending.others).toCompletableFuture()
                 .whenComplete((completed, failure) -> trial.end(completed == null ? 0 : completed.applied().revision()));
     }
@@ -118,7 +123,7 @@ final class TrialRunner {
         Bytes encoded = Bytes.wrap(CommandCodec.encode(new Transaction("", null, null, transaction.changes())));
         if (encoded.length() > BYTES_MAX) {
             throw new RejectedWrite(RejectedWrite.Reason.TOO_LARGE, "a trial of " + encoded.length()
-                    + " bytes; at most " + BYTES_MAX + " can be tried. Split it into several writes");
+                    + " bytes; at most " + BYTES_MAX + " can be tried. Nothing was written. Split it into several writes");
         }
         return encoded;
     }
@@ -139,11 +144,16 @@ final class TrialRunner {
             return RejectedWrite.of(RejectedWrite.Reason.TRIAL_FAILED, ReasonCode.TRIAL_BUSY.of(verdict.why()));
         } else if (verdict.reason() == Reason.OVERTAKEN) {
             Property first = names.isEmpty() ? null : now.find(names.get(0));
-            return new RevisionMismatch(names.isEmpty() ? Outcome.WHOLE_STATE : names.get(0),
-                    first == null ? 0 : first.revision());
+            return overtaken(new RevisionMismatch(names.isEmpty() ? Outcome.WHOLE_STATE : names.get(0),
+                    first == null ? 0 : first.revision()));
         }
         return verdict.reason() == Reason.UNJUDGED
                 ? RejectedWrite.of(RejectedWrite.Reason.TRIAL_FAILED, ReasonCode.TRIAL_UNJUDGED.of(verdict.why()))
                 : new RejectedWrite(RejectedWrite.Reason.TRIAL_FAILED, verdict.why());
+    }
+
+    private static RevisionMismatch overtaken(RevisionMismatch mismatch) {
+        return new RevisionMismatch(mismatch.name(), mismatch.currentRevision(),
+                "somebody has made a change during the trial. Nothing was written by this request: " + mismatch.getMessage());
     }
 }

@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
@@ -109,6 +111,12 @@ class TrialCoordinatorTest {
 
         // when some are fine too, then all use them
         assertThat(play(coordinator, ALL_MILLIS / 2, all(2, SHOP, Vote.FINE)).step()).isEqualTo(Step.ALL);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = { "OVERTAKEN", "LOST", "NOT_COMPARABLE", "TAKEN_BACK", "STOPPING", "BUSY", "NOBODY" })
+    void aTrialWithoutAResultSaysThatNothingWasWritten(Reason reason) {
+        assertThat(new TrialCoordinator.Verdict(reason, List.of()).why()).contains("Nothing was written");
     }
 
     @Test
