@@ -870,6 +870,7 @@
                 <quarkus.version>3.40.2</quarkus.version>
                 <!-- For the artifacts that we could not resolve in that version. -->
                 <quarkus-for-tests.version>3.33.2</quarkus-for-tests.version>
+                <smallrye-graphql.version>2.17.0</smallrye-graphql.version>
                 <stork.version>2.7.9</stork.version>
                 <dekorate.version>4.1.5</dekorate.version>
                 <quarkus.bootstrap.misaligned-platform-imports>warn</quarkus.bootstrap.misaligned-platform-imports>
@@ -894,6 +895,11 @@
                     </dependency>
                     <dependency>
                         <groupId>io.quarkus</groupId>
+                        <artifactId>quarkus-grpc-api</artifactId>
+                        <version>${quarkus-for-tests.version}</version>
+                    </dependency>
+                    <dependency>
+                        <groupId>io.quarkus</groupId>
                         <artifactId>quarkus-smallrye-fault-tolerance</artifactId>
                         <version>${quarkus-for-tests.version}</version>
                     </dependency>
@@ -906,6 +912,21 @@
                         <groupId>io.quarkus</groupId>
                         <artifactId>quarkus-scheduler-spi</artifactId>
                         <version>${quarkus-for-tests.version}</version>
+                    </dependency>
+                    <dependency>
+                        <groupId>io.smallrye</groupId>
+                        <artifactId>smallrye-graphql</artifactId>
+                        <version>${smallrye-graphql.version}</version>
+                    </dependency>
+                    <dependency>
+                        <groupId>io.smallrye</groupId>
+                        <artifactId>smallrye-graphql-api</artifactId>
+                        <version>${smallrye-graphql.version}</version>
+                    </dependency>
+                    <dependency>
+                        <groupId>io.smallrye</groupId>
+                        <artifactId>smallrye-graphql-schema-model</artifactId>
+                        <version>${smallrye-graphql.version}</version>
                     </dependency>
                     <dependency>
                         <groupId>io.smallrye.stork</groupId>

@@ -47,6 +47,11 @@
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-kubernetes-spi</artifactId>
         </dependency>
+        <!-- The extension for Hibernate Validator has it too. -->
+        <dependency>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-resteasy-common-spi</artifactId>
+        </dependency>
         <!-- Reads the code of beans. Quarkus has it too, and manages its version. -->
         <dependency>
             <groupId>org.ow2.asm</groupId>
@@ -64,8 +69,24 @@
             <artifactId>kubernetes-client-api</artifactId>
             <scope>provided</scope>
         </dependency>
+        <!-- An application with Quarkus REST has these. -->
+        <dependency>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-rest-server-spi-deployment</artifactId>
+            <scope>provided</scope>
+        </dependency>
 
-        <!-- Only the annotations of these two: most tests here need neither a scheduler nor an HTTP server. -->
+        <!-- Only the APIs of these four: most tests here need neither a scheduler nor a server. -->
+        <dependency>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-grpc-api</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.smallrye</groupId>
+            <artifactId>smallrye-graphql-api</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-scheduler-api</artifactId>
@@ -197,7 +218,10 @@
                                 <id>default-test</id>
                                 <configuration>
                                     <excludes combine.children="append">
-                                        <!-- It needs an artifact that we could not resolve: see docs/contributing/running-tests.md. -->
+                                        <!-- They need artifacts that we could not resolve: see docs/contributing/running-tests.md. -->
+                                        <exclude>**/GraphQlTrialTest.java</exclude>
+                                        <exclude>**/Grpc*TrialTest.java</exclude>
+                                        <exclude>**/ResteasyClassicTrialTest.java</exclude>
                                         <exclude>**/KubernetesTargetsTest.java</exclude>
                                     </excludes>
                                 </configuration>

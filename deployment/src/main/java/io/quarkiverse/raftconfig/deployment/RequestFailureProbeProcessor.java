@@ -15,27 +15,39 @@ import io.quarkus.deployment.annotations.BuildStep;
 import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
-import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.util.UriNormalizationUtil;
+import io.quarkus.resteasy.common.spi.ResteasyJaxrsProviderBuildItem;
 
 /** Adds {@code RequestFailureProbe} to an application with an HTTP server, so that a trial compares its requests. */
 @BuildSteps(onlyIf = RaftConfigEnabled.class)
 final class RequestFailureProbeProcessor {
+    private static final String PACKAGE = "io.quarkiverse.raftconfig.runtime.trial.";
     private static final String HEALTH = "quarkus.smallrye-health.";
 
-    /** By its name: the class can't be loaded without that server. */
+    /** By their names: these classes can't be loaded without their server. */
     @BuildStep
-    void probe(Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
-        if (capabilities.isPresent(Capability.VERTX_HTTP)) {
-            beans.produce(
-                    AdditionalBeanBuildItem.unremovableOf("io.quarkiverse.raftconfig.runtime.trial.RequestFailureProbe"));
+    void observers(Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans,
+            BuildProducer<ResteasyJaxrsProviderBuildItem> providers, BuildProducer<RestRoutesProvider.Wanted> restRoutes) {
+        if (!capabilities.isPresent(Capability.VERTX_HTTP)) {
+            return;
+        }
+        beans.produce(AdditionalBeanBuildItem.unremovableOf(PACKAGE + "RequestFailureProbe"));
+        beans.produce(AdditionalBeanBuildItem.unremovableOf(PACKAGE + "HttpRequestObserver"));
+        if (capabilities.isPresent(Capability.GRPC)) {
+            beans.produce(AdditionalBeanBuildItem.unremovableOf(PACKAGE + "GrpcCallObserver"));
+        }
+        if (capabilities.isPresent(Capability.RESTEASY_REACTIVE)) {
+            restRoutes.produce(new RestRoutesProvider.Wanted());
+        }
+        if (capabilities.isPresent(Capability.RESTEASY)) {
+            providers.produce(new ResteasyJaxrsProviderBuildItem(PACKAGE + "ResteasyClassicRouteObserver"));
         }
     }
 
     /** Reads the settings, because the build items with these paths would add an HTTP server to each application. */
     @BuildStep
     @Record(ExecutionTime.RUNTIME_INIT)
-    void ignoreProbes(Capabilities capabilities, RaftConfigRecorder recorder) {
+    void specialPaths(Capabilities capabilities, RaftConfigRecorder recorder) {
         if (!capabilities.isPresent(Capability.VERTX_HTTP)) {
             return;
         }
@@ -46,15 +58,10 @@ final class RequestFailureProbeProcessor {
                 setting(config, "quarkus.http.non-application-root-path", "q"), true);
         Stream<URI> probes = probes(config).map(it -> UriNormalizationUtil.normalizeWithBase(others, it, false));
         recorder.trialsIgnoreRequests(root.getPath(), Stream.concat(Stream.of(others), probes).map(URI::getPath).toList());
-    }
-
-    @BuildStep
-    @Record(ExecutionTime.RUNTIME_INIT)
-    void declareRoutes(Capabilities capabilities, CombinedIndexBuildItem index, RaftConfigRecorder recorder) {
-        if (capabilities.isPresent(Capability.VERTX_HTTP)) {
-            Config config = ConfigProvider.getConfig();
-            recorder.trialsCompareRoutes(ResourcePaths.in(index.getIndex(), setting(config, "quarkus.http.root-path", "/"),
-                    setting(config, "quarkus.rest.path", setting(config, "quarkus.resteasy.path", "/"))));
+        if (capabilities.isPresent(Capability.SMALLRYE_GRAPHQL)) {
+            recorder.trialsExpectGraphQl(UriNormalizationUtil
+                    .normalizeWithBase(root, setting(config, "quarkus.smallrye-graphql.root-path", "graphql"), false)
+                    .getPath());
         }
     }
 

@@ -218,7 +218,9 @@ class ArchitectureTest {
                 "jakarta.inject..", "jakarta.enterprise.."), "cluster.node", "cluster.ports", "raft", "runtime.settings"));
         arrows.put(".runtime.trial",
                 and(List.of("org.eclipse.microprofile.health..", "io.vertx.core..", "io.vertx.ext.web",
-                        "io.quarkus.vertx.http.runtime.filters", "io.quarkus.runtime", "io.smallrye.health..", MUTINY,
+                        "io.smallrye.common.vertx", "org.jboss.resteasy.reactive..", "io.grpc", "io.quarkus.grpc", "graphql..",
+                        "io.smallrye.graphql.api", "io.smallrye.graphql.spi", "org.eclipse.microprofile.graphql",
+                        "io.quarkus.security", "io.quarkus.runtime", "io.smallrye.health..", MUTINY,
                         "io.quarkus.arc..", "jakarta.."), "cluster.ports", "cluster.trial", "health"));
         arrows.put(".tool",
                 List.of(ours("raft"), ours("raft.codec"), ours("properties.state"), ours("cluster.disk.."),

@@ -25,7 +25,7 @@ import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.telemetry.NodeMetrics;
 import io.quarkiverse.raftconfig.runtime.telemetry.WriteSpans;
-import io.quarkiverse.raftconfig.runtime.trial.RequestFailureProbe;
+import io.quarkiverse.raftconfig.runtime.trial.HttpRequestObserver;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.ShutdownContext;
@@ -66,14 +66,14 @@ public class RaftConfigRecorder {
         ConfigScopeContext.ofApplication().holdFromTheStart(prefixesByPlace);
     }
 
-    /** Only for an application with an HTTP server. See {@link RequestFailureProbe#ignore}. */
+    /** Only for an application with an HTTP server. See {@link HttpRequestObserver#ignore}. */
     public void trialsIgnoreRequests(String root, List<String> paths) {
-        Arc.container().instance(RequestFailureProbe.class).get().ignore(root, paths);
+        Arc.container().instance(HttpRequestObserver.class).get().ignore(root, paths);
     }
 
-    /** Only for an application with an HTTP server. See {@link RequestFailureProbe#declare}. */
-    public void trialsCompareRoutes(List<String> paths) {
-        Arc.container().instance(RequestFailureProbe.class).get().declare(paths);
+    /** Only for an application with an HTTP server and GraphQL. See {@link HttpRequestObserver#expectGraphQlAt}. */
+    public void trialsExpectGraphQl(String path) {
+        Arc.container().instance(HttpRequestObserver.class).get().expectGraphQlAt(path);
     }
 
     /** Recorded at static init, for a packaged application. */

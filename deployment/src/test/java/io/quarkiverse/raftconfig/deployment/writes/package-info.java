@@ -1,4 +1,4 @@
-/** Tests of planned changes and trials in an application. */
+/** Tests of planned changes in an application. */
 @NullMarked
 package io.quarkiverse.raftconfig.deployment.writes;
 

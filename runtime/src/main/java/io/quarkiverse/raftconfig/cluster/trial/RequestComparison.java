@@ -9,16 +9,20 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.follow.TrialEvidence;
+import io.quarkiverse.raftconfig.cluster.follow.TrialEvidence.Period;
 import io.quarkiverse.raftconfig.cluster.trial.RouteComparison.Outcomes;
 import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
 
 /**
- * Compares the HTTP requests of an instance during one trial with those before it, for each route and for all together (
+ * Compares the requests of an instance during one trial with those before it, for each route and for all together (
  * docs/design/safe-changes.md). Its memory depends neither on the number of requests nor on the duration. Not thread-safe.
  */
 public final class RequestComparison {
     /** The route of the requests that match no template, and of those beyond {@link #ROUTES_MAX}. */
     public static final String OTHER_ROUTES = "other paths";
+
+    /** In place of a status: the client has left, or the application has not handled the request. */
+    public static final int NO_OUTCOME = 0;
 
     /** Busy routes come early, so the first ones include them. */
     static final int ROUTES_MAX = 300;
@@ -51,7 +55,9 @@ public final class RequestComparison {
     /** A request in progress. */
     public static final class Request {
         private final long beganMillis;
-        private final String route;
+        private String route;
+        /** In which its response has begun; null before that. */
+        private @Nullable Phase respondedIn;
         private boolean isTimed;
         private boolean hasHung;
         private boolean isOver;
@@ -59,6 +65,11 @@ public final class RequestComparison {
         private Request(long beganMillis, String route) {
             this.beganMillis = beganMillis;
             this.route = route;
+        }
+
+        /** The server has matched it, which is after its begin. */
+        public void routed(String matched) {
+            route = matched;
         }
     }
 
@@ -89,28 +100,39 @@ public final class RequestComparison {
         return request;
     }
 
+    /** The response begins, which ends the time of the request. Later calls for the same request have no effect. */
+    public void responded(long now, Request request, int status) {
+        waiting.remove(request);
+        if (request.isOver || request.respondedIn != null) {
+            return;
+        }
+        request.respondedIn = phase;
+        Route route = route(request.route);
+        if (!request.hasHung && !countIfHanging(now, request, route)) {
+            route.sinceSample.prompt++;
+        }
+        if (!request.isTimed) {
+            route.sinceSample.addTime(now - request.beganMillis, status);
+        }
+    }
+
     /**
-     * The response begins. Later calls for the same request have no effect.
+     * The response is complete, or has broken off. Later calls for the same request have no effect.
      *
-     * @param status 0 if the client has left before
+     * @param status the HTTP status for what the caller has seen, or {@link #NO_OUTCOME}
      */
     public void ended(long now, Request request, int status) {
-        waiting.remove(request);
-        if (request.isOver) {
+        responded(now, request, status);
+        // A response that has begun with other values says nothing about the present ones.
+        if (request.isOver || request.respondedIn != phase) {
             return;
         }
         request.isOver = true;
         Route route = route(request.route);
         RequestCounts counts = route.sinceSample;
-        if (!request.hasHung && !countIfHanging(now, request, route)) {
-            counts.prompt++;
-        }
-        if (!request.isTimed) {
-            counts.addTime(now - request.beganMillis);
-        }
         if (request.route.equals(OTHER_ROUTES) && (status == 404 || status == 405)) {
             counts.stray++;
-        } else if (status > 0) {
+        } else if (status != NO_OUTCOME) {
             counts.addStatus(status);
             noteWork(route, status);
         }
@@ -145,7 +167,7 @@ public final class RequestComparison {
         sampledMillis = now;
         if (phase == Phase.BEFORE) {
             routes.values().forEach(RequestComparison::endSecond);
-            return Observation.NONE;
+            return new Findings(level()).with(TrialEvidence.counted(false, 0, during().asPeriod(), Period.EMPTY));
         }
         timeWaitingRequests(now);
         Findings findings = new Findings(level());
@@ -170,7 +192,8 @@ public final class RequestComparison {
     }
 
     private static void endSecond(Route route) {
-        if (route.sinceSample.prompt + route.sinceSample.hung + route.sinceSample.timed + route.sinceSample.answered > 0) {
+        if (route.sinceSample.prompt + route.sinceSample.hung + route.sinceSample.timed + route.sinceSample.answered
+                + route.sinceSample.stray > 0) {
             route.inPhase.add(route.sinceSample);
             route.sinceSample = new RequestCounts();
         }
@@ -186,7 +209,7 @@ public final class RequestComparison {
                 // It may be a long poll. It counts as endless, so that later ones don't seem slow.
                 request.isOver = true;
                 if (!request.isTimed) {
-                    route(request.route).inPhase.addTime(Long.MAX_VALUE);
+                    route(request.route).inPhase.addTime(Long.MAX_VALUE, NO_OUTCOME);
                 }
             }
         }
@@ -214,7 +237,7 @@ public final class RequestComparison {
             long slowMillis = median == Long.MAX_VALUE ? median
                     : RequestCounts.roundedUp(Math.max(SLOW_FACTOR * median, median + slowerMillisMin));
             long hangsMillisMin = HANGS_FACTOR * slowerMillisMin;
-            route.hangsMillis = RequestCounts.roundedUp(route.before.timed == 0 ? hangsMillisMin
+            route.hangsMillis = RequestCounts.roundedUp(!route.before.hasUsualTime() ? hangsMillisMin
                     : slowMillis == Long.MAX_VALUE ? slowMillis : Math.max(hangsMillisMin, SLOW_FACTOR * slowMillis));
             route.comparison = new RouteComparison(name, Outcomes.ofEarlier(route.before, slowMillis, route.hangsMillis),
                     secondsBefore, slowMillis);
@@ -233,7 +256,7 @@ public final class RequestComparison {
                 route.hangs = true;
                 if (!request.isTimed) {
                     request.isTimed = true;
-                    route.sinceSample.addTime(now - request.beganMillis);
+                    route.sinceSample.addTime(now - request.beganMillis, NO_OUTCOME);
                 }
             }
         }

@@ -24,6 +24,8 @@ final class RequestCounts {
     long prompt;
     long hung;
     private final long[] times = new long[BOUNDS_MILLIS.length + 1];
+    /** Without those of errors, which often skip the work of a request. */
+    private final long[] usualTimes = new long[BOUNDS_MILLIS.length + 1];
 
     void addStatus(int status) {
         answered++;
@@ -41,9 +43,12 @@ final class RequestCounts {
         return status >= 500 ? failed : status == 404 ? notFound : refused;
     }
 
-    void addTime(long millis) {
+    void addTime(long millis, int status) {
         timed++;
         times[bucket(millis)]++;
+        if (status < 400) {
+            usualTimes[bucket(millis)]++;
+        }
     }
 
     void add(RequestCounts other) {
@@ -56,14 +61,20 @@ final class RequestCounts {
         prompt += other.prompt;
         hung += other.hung;
         Arrays.setAll(times, i -> times[i] + other.times[i]);
+        Arrays.setAll(usualTimes, i -> usualTimes[i] + other.usualTimes[i]);
     }
 
-    /** Rounded up to a bound. {@link Long#MAX_VALUE} if it is beyond all bounds, or if there is no time. */
+    boolean hasUsualTime() {
+        return Arrays.stream(usualTimes).anyMatch(it -> it > 0);
+    }
+
+    /** Of the usual times, rounded up to a bound. {@link Long#MAX_VALUE} if it is beyond all bounds, or if there are none. */
     long medianMillis() {
+        long all = Arrays.stream(usualTimes).sum();
         long sum = 0;
         for (int i = 0; i < BOUNDS_MILLIS.length; i++) {
-            sum += times[i];
-            if (2 * sum > timed) {
+            sum += usualTimes[i];
+            if (2 * sum > all) {
                 return BOUNDS_MILLIS[i];
             }
         }

@@ -81,7 +81,13 @@ final class RouteComparison {
         }
 
         long all(Symptom symptom) {
-            return symptom == Symptom.SLOW ? timed : symptom == Symptom.HANGS ? prompt + hung : answered + stray;
+            return switch (symptom) {
+                case FAILED -> answered + stray;
+                // Nobody knows whether a request that has failed would have been refused.
+                case REFUSED, NOT_FOUND -> answered + stray - failed;
+                case SLOW -> timed;
+                case HANGS -> prompt + hung;
+            };
         }
 
         Period asPeriod() {

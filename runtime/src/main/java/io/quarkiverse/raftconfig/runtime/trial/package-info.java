@@ -1,5 +1,6 @@
 /**
- * What shows during a trial whether the application is well: its health checks, HTTP requests and logged errors.
+ * What shows during a trial whether the application is well: its health checks, requests and logged errors. A request counts
+ * when it has ended, by the outcome that its caller has seen. Start reading at {@code RequestFailureProbe}.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.runtime.trial;

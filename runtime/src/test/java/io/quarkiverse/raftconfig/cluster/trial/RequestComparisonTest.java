@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,55 @@ class RequestComparisonTest {
         observe(10, 20, PAY, 500);
 
         assertThat(play(20, Phase.TRYING, 20, PAY, 500).worse()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 429, 500 })
+    void quickErrorsDoNotMakeTheRepairedRequestsSlow(int status) {
+        observe(10, 20, PAY, status);
+
+        for (int second = 0; second < 20; second++) {
+            for (int i = 0; i < 20; i++) {
+                comparison.ended(now + 250, comparison.began(now, PAY), 200);
+            }
+            assertThat(play(1, Phase.TRYING, 0, PAY, 200).worse()).isEmpty();
+        }
+    }
+
+    @Test
+    void failuresDoNotMakeTheUsualRefusalsNew() {
+        observe(10, 20, PAY, 500);
+
+        for (int second = 0; second < 20; second++) {
+            for (int i = 0; i < 5; i++) {
+                request(PAY, 400);
+            }
+            assertThat(play(1, Phase.TRYING, 15, PAY, 200).worse()).isEmpty();
+        }
+    }
+
+    @Test
+    void aStreamCountsWhenItHasEndedAndDoesNotHangBefore() {
+        observe(10, 20, PAY, 200);
+        var streams = Stream.generate(() -> comparison.began(now, PAY)).limit(20).toList();
+        streams.forEach(it -> comparison.responded(now, it, 200));
+
+        assertThat(play(20, Phase.TRYING, 0, PAY, 200).worse()).isEmpty();
+        assertThat(comparison.hasSeenWork()).isFalse();
+
+        comparison.ended(now, streams.get(0), 200);
+        assertThat(comparison.hasSeenWork()).isTrue();
+    }
+
+    @Test
+    void aStreamThatHasBegunWithTheStoredValuesIsNotWork() {
+        var stream = comparison.began(now, PAY);
+        comparison.responded(now, stream, 200);
+        observe(10, 20, PAY, 200);
+
+        comparison.ended(now, stream, 200);
+
+        assertThat(comparison.hasSeenWork()).isFalse();
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.quarkiverse.raftconfig.deployment.writes;
+package io.quarkiverse.raftconfig.deployment.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
