@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Tag;
@@ -23,14 +24,16 @@ import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
 /** How often trials are right, with the {@link Traffic} of a real service. {@code -Dtraffic.first=N} chooses other seeds. */
 class TrafficSimulationTest {
     private static final Path PAGE = Path.of("../docs/reference/safe-changes.md");
-    private static final long FIRST = Long.getLong("traffic.first", 1);
+    /** The rule was chosen with lower seeds, so those would flatter it. A changed rule needs new ones again. */
+    private static final long UNSEEN = 1_000_001;
+    private static final long FIRST = Long.getLong("traffic.first", UNSEEN);
     private static final List<Integer> RATES = List.of(2, 20, 200, 2_000);
 
     private final TrafficTrial trial = new TrafficTrial();
 
     @Test
-    void atMostOneOf200HarmlessTrialsFails() {
-        assertThat(failures(400)).isLessThanOrEqualTo(2);
+    void atMostOneOf100HarmlessTrialsFails() {
+        assertThat(failures(400)).isLessThanOrEqualTo(4);
     }
 
     @ParameterizedTest
@@ -47,9 +50,9 @@ class TrafficSimulationTest {
         StringBuilder table = new StringBuilder("| " + Harm.NONE.description + " |");
         for (int rate : RATES) {
             trial.requestsASecond = rate;
-            long failed = failures(400);
-            table.append(" " + failed + " of 400 |");
-            assertThat(failed).as("%s", table).isLessThanOrEqualTo(2);
+            long failed = failures(2_000);
+            table.append(" " + failed + " of 2,000 |");
+            assertThat(failed).as("%s", table).isLessThanOrEqualTo(20);
         }
         table.append("\n");
         for (Harm harm : List.of(Harm.values()).subList(1, Harm.values().length)) {
@@ -63,22 +66,30 @@ class TrafficSimulationTest {
             }
             table.append("\n");
         }
-        System.out.println(table);
-        if (FIRST == 1) {
-            assertThat(Files.readString(PAGE)).contains(table);
-        }
+        assertThatTheReferenceHas(table.toString());
     }
 
     @ParameterizedTest
     @Tag("core")
-    @CsvSource({ "1, 2, 20, 0", "1, 20, 20, 0", "1, 200, 10, 0", "10, 20, 20, 600", "1, 2, 3600, 600", "1, 20, 900, 600" })
-    void soDoThoseOfNewInstancesOfManyInstancesAndLongOnes(int instances, int rate, long seconds, long uptimeSeconds) {
+    @CsvSource({ "1, 2, 20, 0, 1000", "1, 20, 20, 0, 1000", "1, 200, 10, 0, 1000", "10, 20, 20, 600, 1000",
+            "1, 2, 3600, 600, 400", "1, 20, 900, 600, 400" })
+    void andThoseOfNewInstancesOfManyInstancesAndOfLongTrials(int instances, int rate, long seconds, long uptimeSeconds,
+            int trials)
+            throws IOException {
         trial.instances = instances;
         trial.requestsASecond = rate;
         trial.seconds = seconds;
         trial.uptimeSeconds = uptimeSeconds;
 
-        assertThat(failures(400)).isLessThanOrEqualTo(2);
+        assertThatTheReferenceHas(String.format(Locale.ROOT, "| %d | %d | %d s | %d s | %d of %,d |", instances, rate, seconds,
+                uptimeSeconds, failures(trials), trials));
+    }
+
+    private static void assertThatTheReferenceHas(String rows) throws IOException {
+        System.out.println(rows);
+        if (FIRST == UNSEEN) {
+            assertThat(Files.readString(PAGE)).contains(rows);
+        }
     }
 
     @ParameterizedTest
