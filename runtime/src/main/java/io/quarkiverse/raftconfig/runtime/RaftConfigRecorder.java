@@ -109,7 +109,8 @@ public class RaftConfigRecorder {
             }
             Executor others = task -> Arc.container().instance(CallingThread.class).get().others().execute(task);
             TrialHealthMonitor monitor = running.sourcePhase().values().areAll()
-                    ? TrialHealthMonitor.ofApplication(others, running.configPhase().liveValues(), node.node().limits())
+                    ? TrialHealthMonitor.ofApplication(others, running.configPhase().liveValues(), node::stopping,
+                            node.node().limits())
                     : null;
             running.answerOtherNodes(running.localApplication(() -> Arc.container().instance(LocalValueChecks.class).get(),
                     others, monitor));

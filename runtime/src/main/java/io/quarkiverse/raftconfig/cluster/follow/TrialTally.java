@@ -70,7 +70,10 @@ public record TrialTally(long open, long fine, long objected, long lost, long sk
         UNDECLARED,
         /** No request came, and it has no health check for trials. So its instances are fine whatever the values are. */
         IDLE,
-        /** It has handled requests, or has run its health checks for trials. */
+        /**
+         * It has handled requests, or has run its health checks for trials. In the first step, a ready instance has handled
+         * requests with the stored values.
+         */
         AT_WORK
     }
 

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.cluster.trial;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import io.quarkiverse.raftconfig.cluster.follow.TrialBranch;
 import io.quarkiverse.raftconfig.cluster.follow.TrialBranch.Presence;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
+import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Use;
 import io.quarkiverse.raftconfig.cluster.follow.TrialTally.Vote;
 
 /**
@@ -63,6 +65,12 @@ final class DownstreamNode {
 
     boolean isAble(ApplicationBuild build) {
         return !isLost && last != null && last.tally().readyBuilds().contains(build);
+    }
+
+    /** In the first step: whether a ready instance there has requests, of a build that {@code isWanted}. */
+    boolean hasTraffic(Predicate<ApplicationBuild> isWanted) {
+        return last != null && last.tally().uses().entrySet().stream()
+                .anyMatch(it -> it.getValue() == Use.AT_WORK && isWanted.test(it.getKey()));
     }
 
     /** A process that was ready to try values for {@code build}, even if this link is lost; null if none is known. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -137,16 +138,20 @@ final class TrialSubtree {
         return next;
     }
 
-    /** One of the nodes below rather than this one: less depends on them. The choice is final. */
+    /**
+     * An instance with traffic, because no other can judge the values. Among equals, one of the nodes below rather than this
+     * one: less depends on them. The choice is final.
+     */
     private boolean choose(long now, ApplicationBuild build, List<Long> links) {
-        for (long link : links) {
-            DownstreamNode node = below.get(link);
-            if (node != null && node.isAble(build)) {
-                if (!chooseProcess(node, build)) {
-                    node.one.add(build);
-                }
-                return true;
+        List<DownstreamNode> able = links.stream().map(link -> below.get(link))
+                .filter(it -> it != null && it.isAble(build)).toList();
+        List<DownstreamNode> busy = able.stream().filter(it -> it.hasTraffic(build::equals)).toList();
+        List<DownstreamNode> best = busy.isEmpty() && !(self.build().equals(build) && own.hasTraffic()) ? able : busy;
+        if (!best.isEmpty()) {
+            if (!chooseProcess(best.get(0), build)) {
+                best.get(0).one.add(build);
             }
+            return true;
         }
         // The link of the only instance may have closed since its last answer.
         if (!self.build().equals(build) && below.values().stream().anyMatch(node -> chooseProcess(node, build))) {
@@ -219,17 +224,19 @@ final class TrialSubtree {
         return new FeedFrame.Tried(trial(), step, TrialTally.sum(parts), chosen == null ? null : branches());
     }
 
-    /** This node comes last, so that it is chosen last. */
+    /** In the order of {@link #choose}, because the coordinator takes the first one of a build. */
     private List<TrialBranch> branches() {
-        List<TrialBranch> branches = new ArrayList<>();
-        below.values().forEach(node -> branches.addAll(node.branches()));
+        List<TrialBranch> busy = new ArrayList<>();
+        List<TrialBranch> idle = new ArrayList<>();
+        below.values().forEach(node -> (node.hasTraffic(build -> true) ? busy : idle).addAll(node.branches()));
         // A member that declares none of the properties is left out, so it can stop during the trial.
         if (wasCalled && isConcerned && own.mayUseValues()) {
             boolean isCandidate = last.step() == Step.CALL && own.isReady();
-            branches.add(new TrialBranch(self.number(), TrialBranch.Presence.CONNECTED, own.isTrying() ? 1 : 0,
-                    isCandidate ? List.of(self.build()) : List.of(), isCandidate ? self.node() : ""));
+            (own.hasTraffic() ? busy : idle)
+                    .add(new TrialBranch(self.number(), TrialBranch.Presence.CONNECTED, own.isTrying() ? 1 : 0,
+                            isCandidate ? List.of(self.build()) : List.of(), isCandidate ? self.node() : ""));
         }
-        return branches;
+        return Stream.concat(busy.stream(), idle.stream()).toList();
     }
 
     /** For the coordinator on this node: the votes of all instances, including those that are between two members. */

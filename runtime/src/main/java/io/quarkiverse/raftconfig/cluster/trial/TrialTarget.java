@@ -51,6 +51,10 @@ final class TrialTarget {
         return last != null && last.problem() == null;
     }
 
+    private boolean isStopping() {
+        return last != null && last.isStopping();
+    }
+
     void begin(long now) {
         if (!isTrying && isReady()) {
             isTrying = true;
@@ -62,7 +66,7 @@ final class TrialTarget {
     void sampled(long now, HealthSample taken) {
         HealthSample sample = taken.judged(accepted);
         boolean isSecond = isTrying && last != null && last.problem() != null && last.beganAtMillis() >= triesSinceMillis;
-        if (isSecond && sample.problem() != null && objection == null) {
+        if (isSecond && sample.problem() != null && !sample.isStopping() && objection == null) {
             objection = sample.problem();
             objectionKinds = sample.observation().worse().keySet().stream().filter(it -> !accepted.contains(it)).toList();
         }
@@ -82,7 +86,7 @@ final class TrialTarget {
      * Whether it has a problem since then, without the values. It may notice a shared cause later than the one that objects.
      */
     TrialTally withoutValues() {
-        if (!wasReady || (isReady() && suspected().isEmpty())) {
+        if (!wasReady || isStopping() || (isReady() && suspected().isEmpty())) {
             return TrialTally.NOBODY;
         }
         return TrialTally.FAILING_WITHOUT_VALUES
@@ -98,7 +102,13 @@ final class TrialTarget {
         if (last == null) {
             return TrialTally.open(1);
         }
-        return withUse(isReady() ? TrialTally.of(self.build(), result(Vote.FINE, last.by())) : TrialTally.SKIPPED);
+        TrialTally tally = withUse(isReady() ? TrialTally.of(self.build(), result(Vote.FINE, last.by())) : TrialTally.SKIPPED);
+        return hasTraffic() ? tally.using(self.build(), Use.AT_WORK) : tally;
+    }
+
+    /** Before the trial: whether it is ready, and would use the values for requests. */
+    boolean hasTraffic() {
+        return use == Use.IDLE && isReady() && last != null && last.observation().evidence().before().requests() > 0;
     }
 
     private TrialTally withUse(TrialTally tally) {
@@ -110,6 +120,9 @@ final class TrialTarget {
             return TrialTally.SKIPPED.and(withoutValues());
         } else if (objection != null) {
             return withEvidence(withUse(TrialTally.of(self.build(), result(Vote.OBJECTED, objection))), false);
+        } else if (isStopping()) {
+            // It is probably scaled down, but the values may have made it stop.
+            return mayUseValues() ? TrialTally.of(self.build(), result(Vote.LOST, HealthSample.STOPPING)) : TrialTally.NOBODY;
         }
         HealthSample sample = last;
         boolean isFine = sample != null && sample.problem() == null && sample.beganAtMillis() >= triesSinceMillis

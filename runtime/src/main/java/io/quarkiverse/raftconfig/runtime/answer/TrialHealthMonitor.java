@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,24 +31,34 @@ public final class TrialHealthMonitor {
     /** Whether the checks are running. A busy thread does not show that: it becomes idle a moment after they end. */
     private final AtomicBoolean isJudging = new AtomicBoolean();
     private final Supplier<List<TrialHealthProbe>> probes;
+    private final BooleanSupplier isStopping;
     private final TimeLimits limits;
 
-    TrialHealthMonitor(Executor threads, Supplier<List<TrialHealthProbe>> probes, TimeLimits limits) {
+    TrialHealthMonitor(Executor threads, Supplier<List<TrialHealthProbe>> probes, BooleanSupplier isStopping,
+            TimeLimits limits) {
         this.threads = threads;
         this.probes = probes;
+        this.isStopping = isStopping;
         this.limits = limits;
     }
 
     /** Asks each bean that is a {@link TrialHealthProbe}, and checks the live values. */
-    public static TrialHealthMonitor ofApplication(Executor threads, LiveValues values, TimeLimits limits) {
+    public static TrialHealthMonitor ofApplication(Executor threads, LiveValues values, BooleanSupplier isStopping,
+            TimeLimits limits) {
         TrialHealthProbe ofValues = new OfLiveValues(values);
         return new TrialHealthMonitor(threads,
                 () -> Stream.concat(Stream.of(ofValues), Arc.container().select(TrialHealthProbe.class).stream()).toList(),
-                limits);
+                isStopping, limits);
     }
 
     /** See {@link io.quarkiverse.raftconfig.cluster.ask.QueryableApplication#sampleHealth}. */
     CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
+        // Also afterwards, because the stop may begin during the checks.
+        return isStopping.getAsBoolean() ? CompletableFuture.completedFuture(HealthSample.stopping(now))
+                : judge(now, phase).thenApply(sample -> isStopping.getAsBoolean() ? HealthSample.stopping(now) : sample);
+    }
+
+    private CompletableFuture<HealthSample> judge(long now, Phase phase) {
         if (isJudging.getAndSet(true)) {
             return CompletableFuture.completedFuture(hangs(now));
         }

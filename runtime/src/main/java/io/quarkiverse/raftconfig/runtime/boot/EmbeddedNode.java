@@ -160,6 +160,11 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
      * @param goOn continues the stop; called once, on any thread
      */
     public void applicationStops(Runnable goOn) {
+        // First, so that the writers are asked to retry, and don't get a trial that has lost this instance.
+        ConfigClient current = client;
+        if (current != null) {
+            current.endTrials();
+        }
         stopping = true;
         startReporter.applicationStops();
         FollowersPort port = followersPort;

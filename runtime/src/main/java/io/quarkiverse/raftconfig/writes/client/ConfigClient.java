@@ -231,6 +231,11 @@ public final class ConfigClient {
     /** Ends all watches and trials, and rejects new watches, because the node is stopping. */
     public void endWatchesAndTrials() {
         watches.end();
+        endTrials();
+    }
+
+    /** Ends the trials that this node coordinates, because it is stopping. */
+    public void endTrials() {
         writer.endTrials();
     }
 

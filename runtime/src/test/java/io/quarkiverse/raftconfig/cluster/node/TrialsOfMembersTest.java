@@ -114,6 +114,29 @@ class TrialsOfMembersTest {
         cluster.await(() -> !isTried());
     }
 
+    @Test
+    void theValueIsNotBlamedIfItsInstanceShutsDown() {
+        CoordinatedTrial coordinated = startTrial(coordinator);
+        cluster.await(this::isTried);
+
+        apps.forEach(it -> it.isStopping = it.tries);
+
+        Verdict verdict = cluster.get(coordinated.verdict());
+        assertThat(verdict.reason()).isEqualTo(Reason.LOST);
+        assertThat(verdict.why()).endsWith(": is shutting down. Nothing was written");
+    }
+
+    @Test
+    void othersThatShutDownDoNotExcuseTheValue() {
+        isBad = true;
+        CoordinatedTrial coordinated = startTrial(coordinator);
+        cluster.await(this::isTried);
+
+        apps.forEach(it -> it.isStopping = !it.tries);
+
+        assertThat(cluster.get(coordinated.verdict()).reason()).isEqualTo(Reason.OBJECTED);
+    }
+
     private CoordinatedTrial startTrial(NodeId through) {
         RaftNode node = cluster.node(through);
         Bytes values = Bytes.wrap(CommandCodec.encode(VirtualCluster.write("greeting", "new", null)));
@@ -130,6 +153,7 @@ class TrialsOfMembersTest {
     private final class App implements CheckingValues {
         private final NodeId node;
         private boolean tries;
+        private boolean isStopping;
         private long sinceMillis;
 
         App(NodeId node) {
@@ -154,8 +178,10 @@ class TrialsOfMembersTest {
 
         @Override
         public CompletionStage<HealthSample> sampleHealth(long now, Phase phase) {
-            return CompletableFuture.completedFuture(new HealthSample(now,
-                    (tries && isBad) || (phase != Phase.BEFORE && isEverywhere) ? "fails requests" : null, "test", !isIdle));
+            return CompletableFuture.completedFuture(isStopping ? HealthSample.stopping(now)
+                    : new HealthSample(now,
+                            (tries && isBad) || (phase != Phase.BEFORE && isEverywhere) ? "fails requests" : null, "test",
+                            !isIdle));
         }
     }
 }

@@ -13,6 +13,8 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
+import io.quarkiverse.raftconfig.cluster.follow.TrialEvidence;
+import io.quarkiverse.raftconfig.cluster.follow.TrialEvidence.Period;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StateDecrypter;
 import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
@@ -33,6 +35,8 @@ final class Instance {
     private long lastLink;
     boolean isReady = true;
     boolean isSlow;
+    /** Whether it has requests before a trial. */
+    boolean hasTraffic;
     boolean isUp;
     /** Counts the starts. */
     int process;
@@ -148,8 +152,13 @@ final class Instance {
         } else {
             participant.onSample(began,
                     new HealthSample(began, !isReady ? "is not ready" : isBad ? "fails requests" : null, "test",
-                            experiment != null && !experiment.isIdle));
+                            experiment != null && !experiment.isIdle, observation()));
         }
+    }
+
+    private Observation observation() {
+        Period before = new Period(hasTraffic ? 1 : 0, 0, 0, 0, 0, 0);
+        return new Findings(0).with(TrialEvidence.counted(false, 0, before, Period.EMPTY));
     }
 
     /** In the order in which a node is asked: the leader last. */

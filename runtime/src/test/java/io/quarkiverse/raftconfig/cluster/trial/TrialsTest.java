@@ -7,6 +7,8 @@ import java.util.TreeMap;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.sim.NewSeed;
 
@@ -57,5 +59,22 @@ class TrialsTest {
             }
         }
         return world.counts;
+    }
+
+    /** Among them are the coordinator, other members, their followers, and the followers of those. */
+    @ParameterizedTest
+    @ValueSource(ints = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14 })
+    void theOnlyInstanceWithTrafficTriesTheValueFirst(int number) {
+        World world = new World(2, 12);
+        Instance busy = world.instances.get(number);
+        busy.hasTraffic = true;
+
+        Experiment experiment = new Experiment(world.members.get(1));
+        while (!experiment.isOver()
+                && world.instances.stream().noneMatch(it -> it.build.equals(busy.build) && it.tries != null)) {
+            world.time.passMillis(10);
+        }
+
+        assertThat(busy.tries).isSameAs(experiment);
     }
 }

@@ -23,6 +23,7 @@ class TrialHealthMonitorTest {
     /** The monitor's thread waits until a test completes this. */
     private final CompletableFuture<List<TrialHealthProbe>> probes = new CompletableFuture<>();
     private final TrialHealthMonitor monitor = new TrialHealthMonitor(task -> new Thread(task).start(), probes::join,
+            () -> false,
             new TimeLimits(20));
 
     @Test
@@ -55,7 +56,7 @@ class TrialHealthMonitorTest {
     @Tag("core")
     void aCheckThatHangsIsReportedUntilItReturns() {
         // given a sample that has timed out
-        TrialHealthMonitor hasty = new TrialHealthMonitor(task -> new Thread(task).start(), probes::join,
+        TrialHealthMonitor hasty = new TrialHealthMonitor(task -> new Thread(task).start(), probes::join, () -> false,
                 TimeLimits.PRODUCTION);
         HealthSample timedOut = hasty.sampleHealth(0, Phase.TRYING).toCompletableFuture().join();
         assertThat(timedOut.problem()).contains("did not answer");
@@ -77,11 +78,11 @@ class TrialHealthMonitorTest {
         TrialHealthMonitor late = new TrialHealthMonitor(task -> new Thread(() -> {
             start.acquireUninterruptibly();
             task.run();
-        }).start(), List::of, TimeLimits.PRODUCTION);
+        }).start(), List::of, () -> false, TimeLimits.PRODUCTION);
         assertThat(late.sampleHealth(0, Phase.TRYING).toCompletableFuture().join().problem()).contains("did not answer");
 
         // when the thread begins, then the application is well again
-        start.release();
+        start.release(Integer.MAX_VALUE);
         await().atMost(ONE_MINUTE)
                 .until(() -> late.sampleHealth(0, Phase.TRYING).toCompletableFuture().join().problem() == null);
     }
