@@ -82,12 +82,15 @@ final class RouteComparison {
 
         long all(Symptom symptom) {
             return switch (symptom) {
-                case FAILED -> answered + stray;
-                // Nobody knows whether a request that has failed would have been refused.
-                case REFUSED, NOT_FOUND -> answered + stray - failed;
+                case FAILED, REFUSED, NOT_FOUND -> answered + stray;
                 case SLOW -> timed;
                 case HANGS -> prompt + hung;
             };
+        }
+
+        /** Those that later requests are compared with. A request that has failed might otherwise have been refused. */
+        long baseline(Symptom symptom) {
+            return all(symptom) - (symptom.kind == ObjectionKind.REFUSALS ? failed : 0);
         }
 
         Period asPeriod() {
@@ -106,11 +109,12 @@ final class RouteComparison {
         this.before = before;
         this.slowMillis = slowMillis;
         for (Symptom symptom : Symptom.values()) {
-            long presumed = symptom != Symptom.NOT_FOUND && symptom != Symptom.SLOW && before.bad(symptom) == 0
-                    ? PRESUMED_SUCCESSES
-                    : 0;
-            episodes.put(symptom,
-                    new Episode(before.bad(symptom), Math.max(presumed, before.all(symptom)), secondsBefore, symptom.riseMin));
+            long baseline = before.baseline(symptom);
+            boolean hasOnlyFailed = baseline == 0 && before.all(symptom) > 0;
+            if (symptom != Symptom.NOT_FOUND && symptom != Symptom.SLOW && before.bad(symptom) == 0 && !hasOnlyFailed) {
+                baseline = Math.max(PRESUMED_SUCCESSES, baseline);
+            }
+            episodes.put(symptom, new Episode(before.bad(symptom), baseline, secondsBefore, symptom.riseMin));
         }
     }
 
@@ -156,6 +160,7 @@ final class RouteComparison {
             case SLOW -> slowMillis == Long.MAX_VALUE ? "take much longer than usual" : "take more than " + slowMillis + " ms";
         };
         return name + ": " + episode.bad() + " of " + episode.all() + " requests " + what + "; before, "
-                + (before.all(symptom) == 0 ? "there was no request" : before.bad(symptom) + " of " + before.all(symptom));
+                + (before.all(symptom) == 0 ? "there was no request"
+                        : before.bad(symptom) + " of " + before.baseline(symptom));
     }
 }

@@ -108,7 +108,12 @@ final class TrialTarget {
 
     /** Before the trial: whether it is ready, and would use the values for requests. */
     boolean hasTraffic() {
-        return use == Use.IDLE && isReady() && last != null && last.observation().evidence().before().requests() > 0;
+        if (use != Use.IDLE || last == null || !isReady()) {
+            return false;
+        }
+        // A refused request may not have reached the application.
+        TrialEvidence.Period before = last.observation().evidence().before();
+        return before.requests() > before.refused();
     }
 
     private TrialTally withUse(TrialTally tally) {

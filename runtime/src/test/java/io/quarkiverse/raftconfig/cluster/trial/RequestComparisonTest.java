@@ -56,16 +56,33 @@ class RequestComparisonTest {
         }
     }
 
-    @Test
-    void failuresDoNotMakeTheUsualRefusalsNew() {
+    @ParameterizedTest
+    @ValueSource(ints = { 5, 16 })
+    void earlierFailuresDoNotMakeTheUsualRefusalsNew(int refusedOf20) {
         observe(10, 20, PAY, 500);
 
         for (int second = 0; second < 20; second++) {
-            for (int i = 0; i < 5; i++) {
+            for (int i = 0; i < refusedOf20; i++) {
                 request(PAY, 400);
             }
-            assertThat(play(1, Phase.TRYING, 15, PAY, 200).worse()).isEmpty();
+            assertThat(play(1, Phase.TRYING, 20 - refusedOf20, PAY, 200).worse()).isEmpty();
         }
+    }
+
+    @Test
+    void newFailuresDoNotEither() {
+        for (int second = 0; second < 10; second++) {
+            request(PAY, 400);
+            play(1, Phase.BEFORE, 9, PAY, 200);
+        }
+        play(1, Phase.TRYING, 0, PAY, 200);
+
+        for (int second = 0; second < 20; second++) {
+            request(PAY, 400);
+            play(1, Phase.TRYING, 9, PAY, 500);
+        }
+
+        assertThat(play(1, Phase.TRYING, 9, PAY, 500).worse()).containsOnlyKeys(ObjectionKind.FAILURES);
     }
 
     @Test
