@@ -1,9 +1,8 @@
 package io.quarkiverse.raftconfig;
 
 /**
- * A way in which an instance can be worse during a trial than before it, and that {@link ConfigStore#accepting} can accept.
- * Later
- * versions may add constants.
+ * A way in which an instance can be worse during a trial than before it. {@link ConfigStore#accepting} lets a trial pass in
+ * spite of it. Later versions may add constants.
  */
 public enum TrialObjection {
     /** More requests fail, as with a status from 500 on. */

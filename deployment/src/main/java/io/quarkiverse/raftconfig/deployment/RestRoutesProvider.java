@@ -18,9 +18,8 @@ import io.quarkus.builder.item.SimpleBuildItem;
 import io.quarkus.resteasy.reactive.server.spi.MethodScannerBuildItem;
 
 /**
- * Adds the {@link RestRouteObserver} to each method of Quarkus REST. A {@code BuildStep} can't do that, because each
- * application
- * would need the classes in its signature.
+ * Adds the {@link RestRouteObserver} to each method of Quarkus REST. A {@code BuildStep} can't do that: its signature would
+ * have classes that other applications lack.
  */
 public final class RestRoutesProvider implements BuildProvider {
 

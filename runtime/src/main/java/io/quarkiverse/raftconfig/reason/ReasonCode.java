@@ -131,7 +131,8 @@ public enum ReasonCode {
     TRIAL_REQUIRED("must be tried before it is written: {setting} lists it, or a property whose value refers to it"),
     TRIAL_REQUIRED_LATER("must be tried before it is written: {setting} lists it, or a property whose value refers to it. "
             + "That is not possible for a change that begins later"),
-    TRIAL_NEEDS_RESTART("takes effect after a restart, so it can't be tried first. Write it without a trial"),
+    TRIAL_NEEDS_RESTART(
+            "takes effect after a restart, so it can't be tried first. Nothing was written. Write it without a trial"),
     /** The trial has failed on {@code instance}. A writer could accept its {@code objections}. */
     TRIAL_OBJECTED("{text}", "instance", "objections"),
     /** Nothing has used the values during the trial. */
@@ -140,9 +141,9 @@ public enum ReasonCode {
     /** An instance is in another trial. */
     TRIAL_BUSY("{text}"),
     TRIAL_TOO_SHORT("must take at least {seconds} seconds, because {name} requires a trial "
-            + "(quarkus.raft-config.trials.min-duration)"),
+            + "(quarkus.raft-config.trials.min-duration). Nothing was written"),
     TRIAL_NOT_ACCEPTABLE("can't be accepted, because {name} requires a trial, and "
-            + "quarkus.raft-config.trials.acceptable does not list {objection}"),
+            + "quarkus.raft-config.trials.acceptable does not list {objection}. Nothing was written"),
     NEEDS_TRIAL("must be sent together with a trial"),
     COMMENT_REQUIRED("is required for a write without {skipped}: {text}"),
     APPROVAL_WITH_COMPARE("is not possible for changes that a second person must approve "

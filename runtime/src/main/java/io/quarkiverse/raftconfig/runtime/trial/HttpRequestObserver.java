@@ -15,8 +15,7 @@ import io.vertx.ext.web.RoutingContext;
 
 /**
  * Reports the HTTP requests of the application to the {@link RequestFailureProbe}. Its route is disabled outside of trials.
- * Only
- * loaded in an application with an HTTP server.
+ * It is only loaded in an application with an HTTP server.
  */
 @Singleton
 public class HttpRequestObserver {

@@ -171,7 +171,7 @@ public record UsageRules(WriteValidator validator, Write write, WriteContext con
         }
         if (!write.transaction().compares().isEmpty()) {
             throw WriteErrors.refused("trial",
-                    ReasonCode.NOT_POSSIBLE.of("is not possible for a transaction with comparisons"));
+                    ReasonCode.NOT_POSSIBLE.of("is not possible for a transaction with comparisons. Nothing was written"));
         }
     }
 
