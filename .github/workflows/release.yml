@@ -88,16 +88,16 @@ jobs:
             --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" store
         env:
           TOKEN: ${{ github.token }}
-      # Only for this processor, because the compiler makes no executable for another one.
-      - name: Build and push the image with the executable
-        run: |
-          ./mvnw -B package -Dquickly -pl store -am -Dquarkus.native.enabled=true -Dquarkus.native.container-build=true
-          docker buildx build --push -f store/Dockerfile.native -t "ghcr.io/${GITHUB_REPOSITORY,,}-store:$GITHUB_REF_NAME-native" \
-            --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" store
-      # After the images, so that no chart refers to an image that is missing.
+      # After the image, so that no chart refers to an image that is missing.
       - name: Push the chart
         run: |
           gh release download "$GITHUB_REF_NAME" --pattern '*.tgz' --dir target/chart
           helm push target/chart/*.tgz "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
         env:
           GH_TOKEN: ${{ github.token }}
+      # Last, because the chart works without it. Only for amd64, because the compiler makes no executable for another processor.
+      - name: Build and push the image with the executable
+        run: |
+          ./mvnw -B package -Dquickly -pl store -am -Dquarkus.native.enabled=true -Dquarkus.native.container-build=true
+          docker buildx build --push -f store/Dockerfile.native -t "ghcr.io/${GITHUB_REPOSITORY,,}-store:$GITHUB_REF_NAME-native" \
+            --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" store

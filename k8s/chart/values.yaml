@@ -12,6 +12,7 @@ image:
   # In quotes, because YAML reads 1.0 as the number 1. The default is the version of the chart.
   tag: ""
   # Adds -native to the tag: the store as an executable, from store/Dockerfile.native. It starts in a fraction of a second.
+  # The published one is only for amd64.
   native: false
   pullPolicy: ""
 imagePullSecrets: []

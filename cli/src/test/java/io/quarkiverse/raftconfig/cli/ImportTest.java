@@ -142,7 +142,7 @@ class ImportTest {
                         'skipped':[{'name':'%orders.quarkus.http.port','code':'protected','reason':'is protected: see names.protected'}]}"""));
 
         assertThat(user.run("import", "-", "--app", "orders", "--yes").success()).contains("""
-                ! quarkus.http.port is protected, so the store does not take it
+                ! quarkus.http.port is protected, so the store rejects it
                 ! fee is already in the store, and an import only adds. It was written in revision 1 at noon
                 """);
     }

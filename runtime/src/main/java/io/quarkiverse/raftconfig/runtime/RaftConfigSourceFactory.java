@@ -38,9 +38,8 @@ import io.smallrye.config.SmallRyeConfigBuilder;
  */
 public final class RaftConfigSourceFactory implements ConfigSourceFactory {
     /**
-     * Set by Quarkus for a {@code @QuarkusIntegrationTest}, and by {@code k8s/Dockerfile}: the node of the packaged application
-     * then has the defaults of test
-     * mode. Not a setting for users.
+     * Gives the node of a packaged application the defaults of test mode. Quarkus sets it for a
+     * {@code @QuarkusIntegrationTest}, and so does {@code k8s/Dockerfile} while it makes an archive of classes.
      */
     public static final String INTEGRATION_TEST = "raft-config.integration-test";
 

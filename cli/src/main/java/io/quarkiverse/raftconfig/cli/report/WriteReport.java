@@ -69,7 +69,7 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
             List<Json> rest = new ArrayList<>(skipped(response));
             // The store's text says how to lift the protection, but such a setting belongs in the file.
             rest.replaceAll(it -> PROTECTED.contains(it.text("code"))
-                    ? it.with("reason", "is protected, so the store does not take it")
+                    ? it.with("reason", "is protected, so the store rejects it")
                     : it);
             for (Json drift : response.list("drift")) {
                 String why = drift.text("kind").equals("WRITTEN")

@@ -158,9 +158,9 @@ final class SourceReporter {
     /** Returns whether the report was due. */
     private boolean addReport(long now, FeedSource source, long revision, boolean isAliveDue, List<FeedFrame> frames) {
         FeedFrame.Report report = feedProtocol.census().total().and(new FeedFrame.Report(1, revision));
-        // A later revision is not urgent, because a write that waits for this node asks it.
-        boolean isOnlyLater = report.followers() == sent.report.followers() && 0 < sent.report.lowestRevision()
-                && sent.report.lowestRevision() < report.lowestRevision();
+        // A later revision is not urgent once the application runs, because a write that waits for it asks it.
+        boolean isOnlyLater = constraints != null && report.followers() == sent.report.followers()
+                && 0 < sent.report.lowestRevision() && sent.report.lowestRevision() < report.lowestRevision();
         long pauseMillis = isOnlyLater ? FeedTiming.TICK_MILLIS : FeedTiming.REPORT_MILLIS_MIN;
         if (!isAliveDue && (report.equals(sent.report) || now - sent.reportedAtMillis < pauseMillis)) {
             return false;

@@ -38,8 +38,17 @@ public final class TrainingRun {
             "-XX:ArchiveClassesAtExit=");
 
     private final String secret = UUID.randomUUID().toString() + UUID.randomUUID();
+    private final String port;
+    private final String otherPort;
 
     private TrainingRun() {
+        try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getByName(HOST));
+                ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
+            port = Integer.toString(one.getLocalPort());
+            otherPort = Integer.toString(other.getLocalPort());
+        } catch (IOException e) {
+            throw new UncheckedIOException("found no free port on " + HOST, e);
+        }
     }
 
     /** Whether this JVM records its classes for an archive. */
@@ -59,9 +68,8 @@ public final class TrainingRun {
     }
 
     private void asFollower() {
-        String port = freePort();
         try (EmbeddedNode store = member("training-store",
-                Map.of("peer.port", freePort(), "followers.host", HOST, "followers.port", port))) {
+                Map.of("peer.port", otherPort, "followers.host", HOST, "followers.port", port))) {
             write(store);
             try (EmbeddedNode follower = start(Map.of("node-id", "training", "follow", HOST + ":" + port, "follow-token",
                     SharedFollowerToken.of(secret).text()))) {
@@ -72,8 +80,6 @@ public final class TrainingRun {
     }
 
     private void asMember() {
-        String port = freePort();
-        String otherPort = freePort();
         String members = "training-1=" + HOST + ":" + port + ",training-2=" + HOST + ":" + otherPort;
         // Each start waits for the other one.
         CompletableFuture<EmbeddedNode> starting = CompletableFuture.supplyAsync(
@@ -108,13 +114,5 @@ public final class TrainingRun {
         Transaction change = new Transaction("", null, null,
                 List.of(new Change("raft-config-training", "1", Expectation.none())));
         through.node().propose(change, TIMEOUT_MILLIS).toCompletableFuture().join();
-    }
-
-    private static String freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
-            return Integer.toString(socket.getLocalPort());
-        } catch (IOException e) {
-            throw new UncheckedIOException("found no free port on " + HOST, e);
-        }
     }
 }

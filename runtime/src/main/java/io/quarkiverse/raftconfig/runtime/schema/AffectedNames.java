@@ -6,8 +6,10 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
@@ -45,6 +47,12 @@ final class AffectedNames {
 
     Set<String> names() {
         return written.keySet();
+    }
+
+    /** Whether a name is one of these, or matches one that has wildcards. */
+    Predicate<String> matching() {
+        Predicate<String> ofWildcards = NameRules.matching(indirect.stream().filter(it -> it.contains("*")).toList());
+        return name -> written.containsKey(name) || ofWildcards.test(name);
     }
 
     /** Those that get their values from other names: by an expression, or by an interceptor. They may have wildcards. */

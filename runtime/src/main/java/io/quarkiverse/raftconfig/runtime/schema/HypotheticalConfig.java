@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -116,11 +117,11 @@ public final class HypotheticalConfig {
         }), validator);
     }
 
-    /** For a configuration that lists {@code names}, and has values only for these and for {@code others}. */
-    SmallRyeConfigBuilder builderWithOnly(Set<String> names, Set<String> others) {
+    /** For a configuration that lists {@code names}, and has values only for these and for the {@code others}. */
+    SmallRyeConfigBuilder builderWithOnly(Set<String> names, Predicate<String> others) {
         return builder(
                 new ResolvedSource(names,
-                        name -> names.contains(name) || others.contains(name) ? config.getConfigValue(name) : null),
+                        name -> names.contains(name) || others.test(name) ? config.getConfigValue(name) : null),
                 ConfigValidator.EMPTY);
     }
 

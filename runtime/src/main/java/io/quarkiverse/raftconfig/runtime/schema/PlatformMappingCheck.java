@@ -43,7 +43,7 @@ record PlatformMappingCheck(ConfigClass mapping, AffectedNames affected, Propert
         Set<String> listed = config.listed(mapping.getPrefix());
         List<ExtensionConfigValidator.MappingRule<?>> rules = dependents.rulesOf(mapping.getType());
         // Most of the time goes into looking up settings that are not set. Only a rule or a failure needs all of them.
-        if (rules.isEmpty() && build(config.builderWithOnly(listed, affected.names())) != null) {
+        if (rules.isEmpty() && build(config.builderWithOnly(listed, affected.matching())) != null) {
             return null;
         }
         Object built = build(config.builder(listed));

@@ -64,12 +64,12 @@ final class TestStore {
         return new Clocks(second(second), 0);
     }
 
-    /** Takes effect with the next write. */
     TestStore remembersKeys() {
         stamp = new Transaction.Stamp(0, 100, 60_000).showing(1_000);
         return this;
     }
 
+    /** Takes effect with the next write. */
     void keepRevisions(int revisions) {
         stamp = stamp.keeping(new HistoryLimits(revisions, Long.MAX_VALUE, Long.MAX_VALUE));
     }

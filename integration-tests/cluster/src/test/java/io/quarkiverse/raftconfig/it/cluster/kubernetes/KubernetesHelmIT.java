@@ -165,7 +165,7 @@ class KubernetesHelmIT {
     void oneValueMovesTheStoreToItsExecutableUnderWrites() {
         // given a store on JVMs with a secret, and a service that uses it
         store.kubernetes().nativeStoreImage("raft-config", StorePage.ROOT.resolve("store"));
-        store.shell(block("Install the store", 2));
+        store.shell(block("Install it with Helm", 2));
         store.deploy("deployment", "orders");
         store.asAdmin("echo http://localhost:8080/banks/new | raft-config set " + BANK + " --app orders --secret --force");
         await().atMost(PATIENCE).during(Duration.ofSeconds(2)).until(() -> store.bankOf("shop", "orders").equals("new"));
