@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.FairShare;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.SharedSteps;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 
 /**
@@ -42,6 +43,7 @@ public final class FeedProtocol {
     private final SortedMap<Long, FollowerFeed> feeds = new TreeMap<>();
     private final FollowerCensus census = new FollowerCensus();
     private final ProjectionCache projections;
+    private final SharedSteps steps = new SharedSteps();
     private final int followersMax;
     /** All followers that are served, and the standby links. */
     private final LinkShares places = new LinkShares();
@@ -82,6 +84,7 @@ public final class FeedProtocol {
             census.starts().clear();
         }
         if (before != null && (before.state() != now.state() || !before.cluster().equals(now.cluster()))) {
+            steps.clear();
             updateHolders(before, now);
         }
     }
@@ -162,7 +165,7 @@ public final class FeedProtocol {
         if (passed instanceof FeedFrame.Ask || passed instanceof FeedFrame.Answer || passed instanceof FeedFrame.Tried) {
             return passed;
         } else if (passed instanceof FeedFrame.Resume resume) {
-            feed.resume(resume);
+            feed.resume(resume, steps);
         } else if (passed != null) {
             census.received(now, link, passed, identity.mayServe());
         }

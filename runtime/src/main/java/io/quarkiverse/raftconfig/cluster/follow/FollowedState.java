@@ -1,10 +1,10 @@
 package io.quarkiverse.raftconfig.cluster.follow;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -190,8 +190,10 @@ final class FollowedState {
     }
 
     private void show(FeedSource source, PublishedState state, long confirmedAtMillis) {
-        feedProtocol.publish(new FeedStatus(Objects.requireNonNull(source.cluster), state, confirmedAtMillis,
-                Stream.concat(Stream.of(self), source.path.stream()).toList(), List.copyOf(formerClusters), source.leadership));
+        List<Long> path = new ArrayList<>(source.path);
+        path.add(0, self);
+        feedProtocol.publish(new FeedStatus(Objects.requireNonNull(source.cluster), state, confirmedAtMillis, path,
+                List.copyOf(formerClusters), source.leadership));
     }
 
     /** The followers of this node stay connected, because it usually has another source before they notice. */

@@ -12,6 +12,7 @@ import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.DeltaEncoder;
 import io.quarkiverse.raftconfig.properties.state.History;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.properties.state.SharedSteps;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.Leadership;
@@ -144,9 +145,10 @@ final class FollowerFeed {
     }
 
     /** Ignored if it is about a cluster that this node has left meanwhile. */
-    void resume(FeedFrame.Resume resume) {
+    void resume(FeedFrame.Resume resume, SharedSteps steps) {
         if (resume.cluster().equals(cluster)) {
             encoder = new DeltaEncoder(filter != null, resume.readsCauses());
+            encoder.share(steps);
             resumePoint = resume.known();
             readsSkips = resume.readsCauses();
             readsIntervals = resume.readsIntervals();

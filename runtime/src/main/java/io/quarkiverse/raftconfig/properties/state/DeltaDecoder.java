@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.properties.state;
 
-import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.util.ArrayList;
@@ -26,7 +25,7 @@ public final class DeltaDecoder {
         if (bytes > BYTES_MAX) {
             throw new MalformedStateException("a step of more than " + BYTES_MAX + " bytes");
         }
-        parts.add(new ByteArrayInputStream(part));
+        parts.add(new ArraySlice(part));
     }
 
     /**
@@ -39,7 +38,8 @@ public final class DeltaDecoder {
      * @throws MalformedStateException if the step does not begin there, or is malformed
      */
     public PublishedState apply(@Nullable PublishedState before) {
-        InputStream all = new SequenceInputStream(Collections.enumeration(List.copyOf(parts)));
+        InputStream all = parts.size() == 1 ? parts.get(0)
+                : new SequenceInputStream(Collections.enumeration(List.copyOf(parts)));
         parts.clear();
         bytes = 0;
         try {

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public final class DeltaEncoder {
     private final int version;
     private final boolean sendsCauses;
     private int detailCount = Integer.MAX_VALUE;
+    private @Nullable SharedSteps shared;
     /** Whether the follower has all causes that {@link #base} needs up to {@link #revision}. */
     private boolean hasCauses;
     /** The follower has this state, or had it at {@link #revision}. Null if it has none. */
@@ -57,6 +59,21 @@ public final class DeltaEncoder {
     private byte[] made = new byte[0];
     private int taken;
     private Iterator<Consumer<StateWriter>> pieces = Collections.emptyIterator();
+
+    /** The beginning of a step that leads to {@code revision}. */
+    record Head(int version, int kind, long revision, boolean hasCauses, boolean hasAllCauses, int detailCount) {
+
+        Consumer<StateWriter> of(PublishedState newest) {
+            Consumer<StateWriter> head = out -> out.u8(version).u8(kind);
+            if (!hasCauses) {
+                return head;
+            }
+            // An empty step skips the revisions of other applications, whose causes the follower must not get.
+            Set<Long> added = kind == EMPTY ? Set.of() : Set.of(revision);
+            return causes(hasAllCauses ? newest.neededCauses() : newest.causes.among(added), hasAllCauses, detailCount)
+                    .andThen(head);
+        }
+    }
 
     public DeltaEncoder() {
         this(false);
@@ -76,6 +93,11 @@ public final class DeltaEncoder {
     /** For a follower that rejects a cause unless its details are among the first {@code count}. */
     public void limitDetails(int count) {
         detailCount = count;
+    }
+
+    /** For a source with several followers. */
+    public void share(SharedSteps steps) {
+        shared = steps;
     }
 
     /** The bytes to put in front of a whole step without causes, so that it has those of {@code state}. Empty for none. */
@@ -134,14 +156,14 @@ public final class DeltaEncoder {
             base = newest;
             return false;
         } else if (isUnchanged) {
-            begin(newest, EMPTY, Stream.of(empty(newest, newestKey)), newest.revision());
+            beginAtOnce(newest, EMPTY, empty(newest, newestKey), newest.revision());
         } else if (known == null || !isContinued || revision == newest.revision()) {
-            begin(newest, WHOLE, whole(newest), newest.revision());
+            beginInPieces(newest, WHOLE, whole(newest));
         } else if (isNear(newest)) {
             long next = Objects.requireNonNull(newest.history().firstAfter(revision));
-            begin(newest, REVISION, Stream.of(revision(newest, next, newestKey)), next);
+            beginAtOnce(newest, REVISION, revision(newest, next, newestKey), next);
         } else {
-            begin(newest, MERGED, merged(known.asOf(revision), newest, newestKey), newest.revision());
+            beginInPieces(newest, MERGED, merged(known.asOf(revision), newest, newestKey));
         }
         return true;
     }
@@ -152,20 +174,27 @@ public final class DeltaEncoder {
                 && newest.history().after(revision).size() <= (revision == 0 || mergesNextStep ? 1 : REVISIONS_BEHIND_MAX);
     }
 
-    private void begin(PublishedState newest, int kind, Stream<Consumer<StateWriter>> content, long revision) {
+    private void beginInPieces(PublishedState newest, int kind, Stream<Consumer<StateWriter>> content) {
+        pieces = Stream.concat(Stream.of(advance(newest, kind, newest.revision()).of(newest)), content).iterator();
+    }
+
+    private void beginAtOnce(PublishedState newest, int kind, Consumer<StateWriter> content, long revision) {
+        long knownKey = newestKey;
+        Head head = advance(newest, kind, revision);
+        Supplier<byte[]> encoder = () -> StateWriter.toBytes(head.of(newest).andThen(content));
+        made = shared == null ? encoder.get() : shared.get(newest, head, knownKey, encoder);
+        taken = 0;
+    }
+
+    /** Notes what the follower has after a step, and returns the head of that step. */
+    private Head advance(PublishedState newest, int kind, long revision) {
         boolean needsAll = !hasCauses || kind == WHOLE || kind == MERGED || base == null || base.repairs() != newest.repairs();
         hasCauses = sendsCauses && newest.hasStoredCauses();
-        Consumer<StateWriter> head = out -> out.u8(version).u8(kind);
-        if (hasCauses) {
-            // An empty step skips the revisions of other applications, whose causes the follower must not get.
-            Set<Long> added = kind == EMPTY ? Set.of() : Set.of(revision);
-            head = causes(needsAll ? newest.neededCauses() : newest.causes.among(added), needsAll, detailCount).andThen(head);
-        }
-        pieces = Stream.concat(Stream.of(head), content).iterator();
         mergesNextStep = false;
         base = newest;
         this.revision = revision;
         newestKey = newest.newestKey();
+        return new Head(version, kind, revision, hasCauses, needsAll, detailCount);
     }
 
     /** The next bytes of the current step, at most {@code bytesMax}. */

@@ -51,6 +51,7 @@ final class StoreWithServices {
     final SplittableRandom random;
     final List<NodeId> members;
     final List<Instance> instances = new ArrayList<>();
+    final List<FollowerNode> followers = new ArrayList<>();
     /** The members that get requests, because they are ready. */
     final SortedSet<NodeId> ready = new TreeSet<>();
     private final InMemoryFeeds feeds;
@@ -117,6 +118,7 @@ final class StoreWithServices {
             var unused = transport.close();
         });
         instances.add(instance);
+        followers.add(node);
         node.runs(instance);
         node.start(null, members.stream().map(it -> InMemoryFeeds.address(it.value())).toList(), null, random.split());
         return instance;

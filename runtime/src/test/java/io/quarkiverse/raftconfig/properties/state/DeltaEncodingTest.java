@@ -91,6 +91,30 @@ class DeltaEncodingTest {
     }
 
     @Test
+    void encodersThatShareTheirStepsSendTheSameBytesAsOthers() {
+        change(put("a", "1"));
+        change(put("a", "2"));
+        apply(new Transaction("ann", null, "key-1", List.of(put("a", "3"))));
+        PublishedState newest = source.published();
+        SharedSteps steps = new SharedSteps();
+
+        // Each follower is like the one before it, or differs in one way.
+        for (int follower : List.of(0, 0, 1, 0, 2, 0, 3, 3)) {
+            List<byte[]> sent = new ArrayList<>();
+            for (boolean shares : List.of(true, false)) {
+                DeltaEncoder other = new DeltaEncoder(follower == 1);
+                if (shares) {
+                    other.share(steps);
+                }
+                other.resume(newest, follower == 2 ? 1 : 2, follower == 3 ? 0 : newest.newestKey());
+                other.begin(newest);
+                sent.add(other.next(1_000));
+            }
+            assertThat(sent.get(0)).as("follower %d", follower).isEqualTo(sent.get(1));
+        }
+    }
+
+    @Test
     void aStepIsCutIntoPartsOfAnySize() {
         // given a state with a large property
         change(put("large", "x".repeat(10_000)), put("small", "1"));

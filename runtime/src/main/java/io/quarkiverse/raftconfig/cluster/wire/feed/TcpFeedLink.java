@@ -114,9 +114,9 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
     }
 
     private void write(byte[] frame) {
-        // A failure also closes the channel, which is reported.
-        var unused = channel.write(channel.alloc().buffer(LENGTH_BYTES).writeInt(frame.length));
-        unused = channel.writeAndFlush(Unpooled.wrappedBuffer(frame));
+        // On the heap, where the JDK encrypts. A failure also closes the channel, which is reported.
+        var unused = channel.writeAndFlush(
+                channel.alloc().heapBuffer(LENGTH_BYTES + frame.length).writeInt(frame.length).writeBytes(frame));
     }
 
     @Override
