@@ -176,7 +176,7 @@ class KubernetesHelmIT {
                 ServiceWrites writes = new ServiceWrites(store.kubernetes(), address, login)) {
             // when
             writes.during("upgrade to the executable", () -> store
-                    .shell(block("Change a setting, or upgrade", 1).replaceFirst("\n(?s).*", " --set image.native=true")));
+                    .shell(block("Change a setting, or upgrade", 1).replaceFirst("\n", " --set image.native=true\n")));
 
             // then no request fails, and nothing is lost
             assertThat(readyMembers()).hasSize(3).allMatch(it -> it.contains(":1-native "));
