@@ -47,6 +47,7 @@ public record Remedies(Set<String> options, String body) {
             remedy("trial-required", "Add --trial.", "An administrator can write it at once, with --trial=none and --comment."),
             remedy("trial-required-later", "Make the change when it is due, with --trial instead of --at.",
                     "An administrator can plan it, with --trial=none and --comment."),
+            remedy("trial-needs-restart", "To see why it needs a restart, use --dry-run instead of --trial."),
             remedy("trial-unjudged", "To write the values anyway, add --accept=unjudged."),
             remedy("trial-objected", "If the change is meant to do that, add --accept={objections}."),
             remedy("trial-too-short", "Use --trial={seconds}s."),
