@@ -90,6 +90,8 @@ abstract class GrpcTrials extends TrialsWithTraffic {
         private void get(String customer, StreamObserver<String> response) {
             if (customer.isEmpty()) {
                 response.onError(Status.INVALID_ARGUMENT.asException());
+            } else if (customer.equals("forgotten") && divisor.value.get() == 0) {
+                response.onCompleted();
             } else {
                 response.onNext(String.valueOf(divisor.share()));
                 response.onCompleted();
@@ -112,6 +114,13 @@ abstract class GrpcTrials extends TrialsWithTraffic {
     @Test
     void aCallThatThrowsAnExceptionHasFailed() {
         traffic(number -> call("shop.Shares/Get", number % 10 == 0 ? "" : "canary"));
+
+        assertThatFailuresAreFoundOn("gRPC shop.Shares/Get");
+    }
+
+    @Test
+    void soHasOneThatEndsWithoutItsResponse() {
+        traffic(number -> call("shop.Shares/Get", "forgotten"));
 
         assertThatFailuresAreFoundOn("gRPC shop.Shares/Get");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Durations.ONE_MINUTE;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Property;
@@ -70,6 +72,18 @@ class RestTrialTest extends TrialsWithTraffic {
             };
         }
 
+        /** The exception closes the stream, which ends the response as if it were complete. */
+        @GET
+        @Path("report/{bytes}")
+        public StreamingOutput report(int bytes) {
+            return stream -> {
+                try (OutputStream out = stream) {
+                    out.write(new byte[bytes]);
+                    out.write(divisor.share());
+                }
+            };
+        }
+
         @GET
         @Path("events")
         @Produces(MediaType.SERVER_SENT_EVENTS)
@@ -107,6 +121,11 @@ class RestTrialTest extends TrialsWithTraffic {
         public int total() {
             return divisor.share();
         }
+
+        @Path("parent")
+        public Cart parent() {
+            return this;
+        }
     }
 
     @ApplicationScoped
@@ -133,6 +152,14 @@ class RestTrialTest extends TrialsWithTraffic {
         });
 
         assertThatFailuresAreFoundOn("GET " + path);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 10, 100_000 })
+    void soHasOneThatAnExceptionHasEndedEarly(int bytes) {
+        traffic(number -> send(request("/report/" + bytes)));
+
+        assertThatFailuresAreFoundOn("GET /report/{bytes}");
     }
 
     @Test
@@ -174,6 +201,13 @@ class RestTrialTest extends TrialsWithTraffic {
         traffic(number -> send(request(number % 25 == 0 ? "/carts/canary/total" : "/carts/canary")));
 
         assertThatFailuresAreFoundOn("GET /carts/{id}/total");
+    }
+
+    @Test
+    void aClientCannotPushTheNumbersOutOfAnObjection() {
+        traffic(number -> send(request("/carts/1" + "/parent".repeat(500) + "/total")));
+
+        assertThatFailuresAreFoundOn("/parent/parent");
     }
 
     @Test

@@ -70,15 +70,24 @@ public class GrpcCallObserver implements ServerInterceptor, Prioritized {
 
     private static final class CountedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
         private final CountedRequest request;
+        private volatile boolean lacksResponse;
 
         CountedCall(ServerCall<Q, A> call, CountedRequest request) {
             super(call);
             this.request = request;
+            this.lacksResponse = call.getMethodDescriptor().getType().serverSendsOneMessage();
+        }
+
+        @Override
+        public void sendMessage(A message) {
+            lacksResponse = false;
+            super.sendMessage(message);
         }
 
         @Override
         public void close(Status status, Metadata trailers) {
-            request.ended(isCancelled() ? NO_OUTCOME : httpStatus(status));
+            int outcome = status.isOk() && lacksResponse ? CountedRequest.FAILED : httpStatus(status);
+            request.ended(isCancelled() ? NO_OUTCOME : outcome);
             super.close(status, trailers);
         }
     }

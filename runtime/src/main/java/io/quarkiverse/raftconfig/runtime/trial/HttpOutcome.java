@@ -74,7 +74,16 @@ final class HttpOutcome {
     }
 
     private void end(int status) {
+        if (isOver) {
+            return;
+        }
         isOver = true;
-        request.ended(status);
+        if (status == NO_OUTCOME || status >= CountedRequest.REFUSED || context.failed()) {
+            request.ended(status);
+        } else {
+            // An exception that closes the stream of the body ends the response first, and is reported only then.
+            request.responded(status);
+            context.vertx().setTimer(POLL_MILLIS, timer -> request.ended(context.failed() ? CountedRequest.FAILED : status));
+        }
     }
 }

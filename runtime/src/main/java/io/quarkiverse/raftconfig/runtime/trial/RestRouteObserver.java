@@ -15,6 +15,8 @@ public class RestRouteObserver implements HandlerChainCustomizer {
 
     /** The template as far as it is matched. A request for a sub-resource is matched in several steps. */
     private static final String MATCHED = RestRouteObserver.class.getName();
+    /** If a sub-resource contains itself, the client chooses the number of steps. */
+    private static final int LENGTH_MAX = 120;
     /** The expression of a variable may have braces of its own, as in {@code {year: \d{4}}}. */
     private static final Pattern VARIABLE = Pattern.compile("\\{\\s*([\\w.-]+)(?:[^{}]|\\{[^{}]*})*}");
 
@@ -33,8 +35,10 @@ public class RestRouteObserver implements HandlerChainCustomizer {
         if (request != null) {
             String whole = Objects.requireNonNullElse(context.getProperty(MATCHED), context.getDeployment().getPrefix())
                     + template;
-            context.setProperty(MATCHED, whole);
-            request.routed(CountedRequest.route(context.getMethod(), whole.isEmpty() ? "/" : whole));
+            if (whole.length() <= LENGTH_MAX) {
+                context.setProperty(MATCHED, whole);
+                request.routed(CountedRequest.route(context.getMethod(), whole.isEmpty() ? "/" : whole));
+            }
         }
     }
 }

@@ -48,6 +48,7 @@ final class TrialRunner {
     private final WriteValidator validator;
     private final SecretWrites secrets;
     private final Set<TrialBeforeWrite> running = ConcurrentHashMap.newKeySet();
+    private volatile boolean isStopping;
 
     TrialRunner(RetryingNodeClient nodeClient, WriteValidator validator, SecretWrites secrets) {
         this.nodeClient = nodeClient;
@@ -67,6 +68,9 @@ final class TrialRunner {
         WriteErrors.throwIfRejected(context.preview(write.transaction()), write.transaction());
         Duration left = Duration.ofMillis(pending.deadline.leftMillis());
         running.add(trial);
+        if (isStopping) {
+            trial.memberStops();
+        }
         return secrets.encrypted(write.transaction().with(tried, List.of()), write, context, pending.deadline)
                 .thenCompose(values -> tryAndWrite(trial, values, pending, context.stored().revision(), () -> {
                     // The time of the trial does not count towards the timeout.
@@ -81,7 +85,9 @@ final class TrialRunner {
         return trial == null ? result : result.onCancellation().invoke(trial::takeBack);
     }
 
+    /** Also ends each later one. */
     void endAll() {
+        isStopping = true;
         running.forEach(TrialBeforeWrite::memberStops);
     }
 

@@ -62,7 +62,7 @@ class TrialInstancesIT {
         var trial = CompletableFuture.supplyAsync(() -> tryOut("4", "30s"));
         Awaitility.await().atMost(PATIENCE).until(() -> pay(busy).body().equals("25"));
 
-        // when one of them stops, and is not ready for a while before it exits
+        // when it stops, and is not ready for a while before it exits
         busy.stop();
 
         // then the trial has no result
@@ -77,11 +77,14 @@ class TrialInstancesIT {
         var trial = CompletableFuture.supplyAsync(() -> tryOut("4", "30s"));
         Awaitility.await().atMost(PATIENCE).until(() -> pay(coordinator).body().equals("25"));
 
-        coordinator.stop();
+        var stop = CompletableFuture.runAsync(coordinator::stop, task -> new Thread(task).start());
 
-        Reply reply = trial.join();
-        assertThat(reply.status()).as(reply.body()).isEqualTo(503);
-        assertThat(reply.body()).contains("Nothing was written. Send the write again");
+        // The second one begins during the delay of the shutdown.
+        assertThat(List.of(trial.join(), tryOut("4", "30s"))).allSatisfy(reply -> {
+            assertThat(reply.status()).as(reply.body()).isEqualTo(503);
+            assertThat(reply.body()).contains("Nothing was written. Send the write again");
+        });
+        stop.join();
     }
 
     private static Reply pay(Replica instance) {
