@@ -67,11 +67,6 @@ public record TimeLimits(int factor) {
         return 250 * factor;
     }
 
-    /** For a member of the ready-made store to warm up. Then it is ready anyway. */
-    public int warmUpMillis() {
-        return 20_000 * factor;
-    }
-
     /** For another member to accept the list of builds. */
     public int announceMillis() {
         return 5_000 * factor;

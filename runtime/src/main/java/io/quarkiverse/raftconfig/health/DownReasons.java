@@ -19,12 +19,11 @@ record DownReasons(HealthDataSource health, NodeStatus status) {
 
     @Nullable
     String notReady() {
-        String reason = switch (health.readiness()) {
+        return switch (health.readiness()) {
             case LEADER -> notCurrent();
             case STATE -> withoutValues();
             case ONCE -> health.hasSettled() ? stopping() : notCurrent();
         };
-        return reason == null && health.isWarmingUp() ? "warming up" : reason;
     }
 
     @Nullable

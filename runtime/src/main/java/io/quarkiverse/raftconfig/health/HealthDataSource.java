@@ -14,9 +14,6 @@ public interface HealthDataSource {
     /** Whether the application is shutting down. */
     boolean stopping();
 
-    /** Whether the application keeps the node from being ready, until its code has run often enough to be fast. */
-    boolean isWarmingUp();
-
     /** When the node is ready. */
     Readiness readiness();
 

@@ -681,15 +681,6 @@ public interface RaftConfigLog extends BasicLogger {
             + "%d ms. Send fewer writes at a time, or give the members more CPU. This is logged at most once a minute.")
     void overloaded(int writes, long millis);
 
-    @LogMessage(level = Logger.Level.INFO)
-    @Message(id = 5481, value = "This member has warmed up with %d dry runs in %d ms.")
-    void warmedUp(int dryRuns, long millis);
-
-    @LogMessage(level = Logger.Level.INFO)
-    @Message(id = 5482, value = "This member has ended its warm-up after %d dry runs: %s. It works as usual, but its first "
-            + "requests may be slow.")
-    void warmUpEndedEarly(int dryRuns, String reason);
-
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5401, value = "The webhook %s at %s has not accepted an event: %s. %s.")
     void webhookFails(String id, String origin, String result, String consequence);

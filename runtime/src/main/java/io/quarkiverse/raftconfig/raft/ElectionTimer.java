@@ -27,7 +27,6 @@ final class ElectionTimer {
     private @Nullable ReplicaId lost;
     /** Whether this node has let another candidate go first since the timeout began. */
     private boolean hasGivenWay;
-    private boolean letsOthersGoFirst;
 
     ElectionTimer(RaftSettings settings, RandomGenerator random) {
         this.settings = settings;
@@ -35,15 +34,7 @@ final class ElectionTimer {
     }
 
     long deadline() {
-        if (!letsOthersGoFirst) {
-            return deadline;
-        }
-        return deadline + (isShort() ? 2L * settings.heartbeatIntervalMillis() : settings.electionTimeoutMillis());
-    }
-
-    /** Makes each timeout so much longer that another voter asks first. If none can win, this node still does. */
-    void letOthersGoFirst(boolean lets) {
-        letsOthersGoFirst = lets;
+        return deadline;
     }
 
     /** §6: whether a leader was heard within the minimum election timeout, and no hint suggests that it is gone. */

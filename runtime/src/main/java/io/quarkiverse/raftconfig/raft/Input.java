@@ -66,10 +66,6 @@ public sealed interface Input {
     record Transfer(long ticket, @Nullable ReplicaId to) implements Input {
     }
 
-    /** While this node warms up, it is slow. So it starts elections later than the other voters, but votes as usual. */
-    record WarmUp(boolean isInProgress) implements Input {
-    }
-
     /**
      * There is no connection to {@code peer}, and a reconnect failed: messages in flight to it are lost. If the peer leads,
      * this is a hint that it is gone. Safety never depends on it.

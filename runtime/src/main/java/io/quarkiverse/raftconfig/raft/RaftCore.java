@@ -170,8 +170,6 @@ public final class RaftCore {
             onSnapshotReceived(received);
         } else if (input instanceof Input.SnapshotSent sent) {
             role.onSnapshotSent(sent);
-        } else if (input instanceof Input.WarmUp warmUp) {
-            state.electionTimer.letOthersGoFirst(warmUp.isInProgress());
         } else if (!(input instanceof Input.TimePassed)) {
             throw new AssertionError("unhandled input: " + input);
         }

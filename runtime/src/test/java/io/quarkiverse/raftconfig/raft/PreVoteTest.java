@@ -173,36 +173,6 @@ class PreVoteTest {
         assertThat(a.wake(hinted).send()).contains(new PreVote(A, C, 5, AS_GOOD));
     }
 
-    @Test
-    void aVoterThatWarmsUpLetsTheOthersAskFirst() {
-        // given a follower of b that warms up, and would be the first to ask by its name
-        TestNode c = TestNode.withLog(C, THREE, TERM_4, 1, 3);
-        c.step(new Input.WarmUp(true));
-
-        // then its timeout is longer than that of any other voter
-        assertThat(c.receive(new Heartbeat(B, C, 4, 1, 0)).wakeAtMillis() - c.now).isBetween(2000L, 2999L);
-
-        // when it loses the leader, then it waits, and supports a
-        Effects hinted = c.step(new Input.Unreachable(B));
-        assertThat(hinted.send()).isEmpty();
-        assertThat(hinted.wakeAtMillis() - c.now).isEqualTo(200);
-        Effects granted = c.receive(new PreVote(A, C, 5, AS_GOOD));
-        assertThat(granted.send()).containsExactly(new PreVoteResponse(C, A, 4, 5, true));
-
-        // and if a does not win, then it asks too
-        assertThat(c.wake(granted).send()).contains(new PreVote(C, A, 5, AS_GOOD));
-    }
-
-    @Test
-    void afterItsWarmUpAVoterAsksInItsTurn() {
-        TestNode c = TestNode.withLog(C, THREE, TERM_4, 1, 3);
-        c.step(new Input.WarmUp(true));
-        c.receive(new Heartbeat(B, C, 4, 1, 0));
-        c.step(new Input.WarmUp(false));
-
-        assertThat(c.step(new Input.Unreachable(B)).send()).contains(new PreVote(C, A, 5, AS_GOOD));
-    }
-
     /** Otherwise both would get the PreVote of the other, and split the votes. */
     @Test
     void ofTwoThatAskTogetherTheFirstGoesOn() {

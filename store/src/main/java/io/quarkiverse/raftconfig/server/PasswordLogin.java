@@ -22,12 +22,10 @@ class PasswordLogin implements IdentityProvider<UsernamePasswordAuthenticationRe
     private static final AuthenticationRequestContext ON_THIS_THREAD = check -> Uni.createFrom().item(check);
 
     private final IdentityProvider<UsernamePasswordAuthenticationRequest> users;
-    private final WarmUpLogin warmUp;
 
     @Inject
-    PasswordLogin(@Delegate @Any IdentityProvider<UsernamePasswordAuthenticationRequest> users, WarmUpLogin warmUp) {
+    PasswordLogin(@Delegate @Any IdentityProvider<UsernamePasswordAuthenticationRequest> users) {
         this.users = users;
-        this.warmUp = warmUp;
     }
 
     @Override
@@ -38,8 +36,6 @@ class PasswordLogin implements IdentityProvider<UsernamePasswordAuthenticationRe
     @Override
     public Uni<SecurityIdentity> authenticate(UsernamePasswordAuthenticationRequest request,
             AuthenticationRequestContext context) {
-        // The warm-up comes second, so that it runs the code that checks the users too.
-        return users.authenticate(request, ON_THIS_THREAD).onFailure(failure -> warmUp.accepts(request))
-                .recoverWithItem(warmUp::identity);
+        return users.authenticate(request, ON_THIS_THREAD);
     }
 }

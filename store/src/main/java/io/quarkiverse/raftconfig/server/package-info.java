@@ -1,4 +1,4 @@
-/** The store that is ready to run. Extensions do its work. This package only has its login and its warm-up. */
+/** The store that is ready to run. Extensions do its work. This package only has its login. */
 @NullMarked
 package io.quarkiverse.raftconfig.server;
 

@@ -84,14 +84,6 @@ public interface MemberNode extends Node {
     CompletionStage<SortedMap<NodeId, List<RejectedValues>>> awaitOnMembers(long revision, long timeoutMillis);
 
     /**
-     * Begins or ends a warm-up. Meanwhile this node is not ready, and leaves elections to other voters if they can win. Its
-     * metrics leave out linearizable reads, because nearly all are those of the warm-up.
-     */
-    void setWarmingUp(boolean isWarmingUp);
-
-    boolean isWarmingUp();
-
-    /**
      * Delays the stop of this node while the cluster would lose its majority by it, because other voters are not connected. If
      * all connected members are stopping, none of them waits.
      *

@@ -188,10 +188,6 @@ final class NodeLifecycle {
         availability.storeFailed(cause);
     }
 
-    void setWarmingUp(boolean isWarmingUp) {
-        host.feed(new Input.WarmUp(isWarmingUp));
-    }
-
     /** Makes a new cluster of these voters, and this node the first to have its log. */
     private void found(SortedSet<ReplicaId> voters) {
         ClusterId clusterId = new ClusterId(random.nextLong(), random.nextLong());

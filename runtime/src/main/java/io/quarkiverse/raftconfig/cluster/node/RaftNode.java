@@ -10,7 +10,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
@@ -75,7 +74,6 @@ public final class RaftNode implements MemberNode {
     private final TrialParticipantHost participant;
     private final DownstreamNodes below;
     private volatile ConnectedFollowers followers = ConnectedFollowers.NONE;
-    private volatile boolean isWarmingUp;
 
     /**
      * The ports of a node. It closes store, transport and executors when its start fails, and when it is stopped. The caller
@@ -157,8 +155,7 @@ public final class RaftNode implements MemberNode {
 
     @Override
     public CompletionStage<PublishedState> readLinearizable(long timeoutMillis) {
-        Supplier<CompletionStage<PublishedState>> read = () -> begin(reads, timeoutMillis, requests::read);
-        return isWarmingUp ? read.get() : times.read(read);
+        return times.read(() -> begin(reads, timeoutMillis, requests::read));
     }
 
     @Override
@@ -184,17 +181,6 @@ public final class RaftNode implements MemberNode {
     @Override
     public <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request) {
         return begin(writes, request.timeoutMillis(), deadline -> requests.askLeader(request, deadline));
-    }
-
-    @Override
-    public boolean isWarmingUp() {
-        return isWarmingUp;
-    }
-
-    @Override
-    public void setWarmingUp(boolean isWarmingUp) {
-        this.isWarmingUp = isWarmingUp;
-        NodeEventLoop.unlessStopped(() -> loop.execute(() -> lifecycle.setWarmingUp(isWarmingUp)));
     }
 
     @Override

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
@@ -225,11 +224,6 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     @Override
     public boolean stopping() {
         return stopping;
-    }
-
-    @Override
-    public boolean isWarmingUp() {
-        return node instanceof MemberNode member && member.isWarmingUp();
     }
 
     @Override

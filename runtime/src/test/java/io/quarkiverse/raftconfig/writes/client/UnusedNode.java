@@ -105,16 +105,6 @@ abstract class UnusedNode implements MemberNode {
     }
 
     @Override
-    public boolean isWarmingUp() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void setWarmingUp(boolean isWarmingUp) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
     public CompletionStage<Void> delayStop(long timeoutMillis) {
         throw new UnsupportedOperationException();
     }

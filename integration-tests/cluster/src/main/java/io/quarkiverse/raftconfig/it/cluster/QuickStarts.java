@@ -20,14 +20,13 @@ import io.quarkiverse.raftconfig.it.Ports;
 
 /**
  * For the tests that start hundreds of JVMs. With {@code -Dcluster.quick-starts}, an application starts from its package
- * {@code app-for-archive}, if it has one, with an archive of its classes. The store also skips its warm-up. A test that
- * chooses other options than {@link Cluster#SMALL_JVM} gets an ordinary start.
+ * {@code app-for-archive}, if it has one, with an archive of its classes. A test that chooses other options than
+ * {@link Cluster#SMALL_JVM} gets an ordinary start.
  * <p>
  * The JVM verifies the classes when it writes the archive, so no check is lost.
  */
 final class QuickStarts {
     private static final boolean IS_ENABLED = Boolean.getBoolean("cluster.quick-starts");
-    private static final String NO_WARM_UP = "-Draft-config.test.skip-warm-up=true";
 
     private QuickStarts() {
     }
@@ -39,7 +38,7 @@ final class QuickStarts {
                 || !Files.exists(forArchive)) {
             return List.of("-jar", jar.toString());
         }
-        return List.of(NO_WARM_UP, "-XX:SharedArchiveFile=" + archive(forArchive), "-jar", forArchive.toString());
+        return List.of("-XX:SharedArchiveFile=" + archive(forArchive), "-jar", forArchive.toString());
     }
 
     private static synchronized Path archive(Path jar) {
@@ -60,7 +59,7 @@ final class QuickStarts {
     private static Path rehearse(Path jar, Path directory) {
         Path archive = directory.resolve("classes.jsa");
         List<String> options = new ArrayList<>(Cluster.SMALL_JVM);
-        options.addAll(List.of(NO_WARM_UP, "-XX:ArchiveClassesAtExit=" + archive));
+        options.add("-XX:ArchiveClassesAtExit=" + archive);
         String password = Cluster.secret();
         String login = "Basic " + Base64.getEncoder().encodeToString(("admin:" + password).getBytes(UTF_8));
         try (Cluster cluster = Cluster.of(jar, directory, options, 2)) {
