@@ -15,7 +15,7 @@ final class JavaHints {
             case NAME_RESERVED -> "To plan its change, use WriteOptions.withAt or withUntil";
             case TRIAL_UNJUDGED -> "To write the values anyway, use WriteOptions.acceptingUnjudged";
             case TRIAL_OBJECTED -> reason.arguments().containsKey("objections")
-                    ? "If that is intended, also accept it with ConfigStore.accepting("
+                    ? "If that is intended, add the objection with ConfigStore.accepting("
                             + reason.arguments().get("objections").toUpperCase(Locale.ROOT).replace(",", ", ") + ")"
                     : null;
             case UNKNOWN_NAME, UNCONFIRMED_SETTING, UNCHECKED, SECRET_WITHHELD, SECRET_UNCOVERED, SECRET_UNREADABLE,

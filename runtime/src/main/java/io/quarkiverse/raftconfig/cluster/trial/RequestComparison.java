@@ -179,7 +179,7 @@ public final class RequestComparison {
             Outcomes ofRoute = Outcomes.of(route.sinceSample, comparison.slowMillis());
             comparison.add(ofRoute, route.hangs, isBurst);
             comparison.addTo(findings, durationFactor);
-            second = second.and(ofRoute);
+            second = second.and(comparison.forAllRoutes(ofRoute));
             endSecond(route);
         }
         all.add(second, routes.values().stream().anyMatch(it -> it.hangs), isBurst);

@@ -88,7 +88,7 @@ final class RouteComparison {
             };
         }
 
-        /** Those that later requests are compared with. A request that has failed might otherwise have been refused. */
+        /** The earlier requests to compare with. For refusals, failed ones are left out: they might have been refused. */
         long baseline(Symptom symptom) {
             return all(symptom) - (symptom.kind == ObjectionKind.REFUSALS ? failed : 0);
         }
@@ -110,12 +110,19 @@ final class RouteComparison {
         this.slowMillis = slowMillis;
         for (Symptom symptom : Symptom.values()) {
             long baseline = before.baseline(symptom);
-            boolean hasOnlyFailed = baseline == 0 && before.all(symptom) > 0;
-            if (symptom != Symptom.NOT_FOUND && symptom != Symptom.SLOW && before.bad(symptom) == 0 && !hasOnlyFailed) {
-                baseline = Math.max(PRESUMED_SUCCESSES, baseline);
+            if (symptom != Symptom.NOT_FOUND && symptom != Symptom.SLOW && before.bad(symptom) == 0) {
+                long leftOut = before.all(symptom) - baseline;
+                baseline = Math.max(PRESUMED_SUCCESSES - leftOut, baseline);
             }
             episodes.put(symptom, new Episode(before.bad(symptom), baseline, secondsBefore, symptom.riseMin));
         }
+    }
+
+    /** What a second adds to the comparison of all routes. If most requests had failed, the usual refusals are not known. */
+    Outcomes forAllRoutes(Outcomes second) {
+        return 2 * before.failed <= before.answered ? second
+                : new Outcomes(second.answered, second.stray, second.failed, 0, 0, second.timed, second.slow, second.prompt,
+                        second.hung);
     }
 
     long slowMillis() {

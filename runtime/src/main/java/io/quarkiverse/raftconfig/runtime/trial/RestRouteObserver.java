@@ -33,10 +33,10 @@ public class RestRouteObserver implements HandlerChainCustomizer {
     private static void matched(ResteasyReactiveRequestContext context, String template) {
         CountedRequest request = CountedRequest.current();
         if (request != null) {
-            String whole = Objects.requireNonNullElse(context.getProperty(MATCHED), context.getDeployment().getPrefix())
-                    + template;
-            if (whole.length() <= LENGTH_MAX) {
-                context.setProperty(MATCHED, whole);
+            Object earlier = context.getProperty(MATCHED);
+            String whole = Objects.requireNonNullElse(earlier, context.getDeployment().getPrefix()) + template;
+            context.setProperty(MATCHED, whole);
+            if (earlier == null || whole.length() <= LENGTH_MAX) {
                 request.routed(CountedRequest.route(context.getMethod(), whole.isEmpty() ? "/" : whole));
             }
         }

@@ -61,7 +61,8 @@ public record RequiredTrials(WriteValidator validator) {
                 throw WriteErrors.refused(kind.word(), ReasonCode.TRIAL_NOT_ACCEPTABLE.of(name, kind.word()));
             } else if (!node.status().reads(Features.CAUSES)) {
                 throw WriteErrors.refused(kind.word(), ReasonCode.NOT_POSSIBLE.of("can't be accepted in a required trial yet, "
-                        + "because the history could not show that. Raise the feature level to " + Features.CAUSES));
+                        + "because the history could not show that. Nothing was written. Raise the feature level to "
+                        + Features.CAUSES));
             }
         }
     }

@@ -85,7 +85,7 @@ final class TrialRunner {
         return trial == null ? result : result.onCancellation().invoke(trial::takeBack);
     }
 
-    /** Also ends each later one. */
+    /** Ends the trials in progress, and each trial that begins later. */
     void endAll() {
         isStopping = true;
         running.forEach(TrialBeforeWrite::memberStops);

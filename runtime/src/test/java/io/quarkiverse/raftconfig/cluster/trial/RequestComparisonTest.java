@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,9 @@ class RequestComparisonTest {
     @ParameterizedTest
     @ValueSource(ints = { 5, 16 })
     void earlierFailuresDoNotMakeTheUsualRefusalsNew(int refusedOf20) {
+        // given a route that has nearly always failed, beside a healthy one
+        request(PAY, 200);
+        IntStream.range(0, 200).forEach(i -> request("GET /healthy", 200));
         observe(10, 20, PAY, 500);
 
         for (int second = 0; second < 20; second++) {
