@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.follow.FollowEffects.Reason;
@@ -463,6 +468,27 @@ class FollowerProtocolTest {
 
         // then
         assertThat(revisionsIn(above)).containsExactly(1L, 2L);
+    }
+
+    /** Only then can a write that waits for this node ask it. */
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void reportsALaterRevisionLessOftenOnceTheApplicationRuns(boolean runs) {
+        follow(OURS);
+        step(new FollowInput.ApplicationRuns(new ApplicationBuild("orders", "1", List.of()),
+                runs ? new BuildConstraints(new TreeMap<>(), new TreeSet<>()) : null));
+        passASecond(new FollowerCensus());
+        long reportedAtMillis = now;
+        write();
+
+        FollowEffects effects = step(received(lastDialled, wholeState()));
+        while (!effects.send().contains(new FollowEffects.Send(lastDialled, new FeedFrame.Report(1, 2)))
+                && now - reportedAtMillis < FeedTiming.ALIVE_MILLIS) {
+            now += 50;
+            effects = step(NOTHING);
+        }
+
+        assertThat(now - reportedAtMillis).isEqualTo(runs ? FeedTiming.TICK_MILLIS : FeedTiming.REPORT_MILLIS_MIN);
     }
 
     @Test

@@ -223,6 +223,27 @@ class CausesTest {
     }
 
     @Test
+    void followersThatShareTheirStepsGetOnlyTheCausesThatTheyReadAndLack() {
+        // given followers of this version that have the causes or lack them, and one of an earlier version
+        store.withCauses().apply(byAnn(put("fee", "1")).causedBy(IMPORT));
+        PublishedState before = store.published();
+        List<DeltaEncoder> encoders = List.of(new DeltaEncoder(false, true), new DeltaEncoder(false, true), new DeltaEncoder());
+        PublishedState withCauses = step(encoders.get(0), before, null);
+        encoders.get(1).resume(before, before.revision(), before.newestKey());
+        PublishedState withoutCauses = step(encoders.get(2), before, null);
+        SharedSteps steps = new SharedSteps();
+        encoders.forEach(it -> it.share(steps));
+
+        // when
+        store.apply(byAnn(put("limit", "1")).causedBy(ROLLBACK));
+
+        // then
+        assertThat(causesOf(step(encoders.get(0), store.published(), withCauses))).isEqualTo(store.causes());
+        assertThat(causesOf(step(encoders.get(1), store.published(), withoutCauses))).isEqualTo(store.causes());
+        assertThat(step(encoders.get(2), store.published(), withoutCauses).hasStoredCauses()).isFalse();
+    }
+
+    @Test
     void aPlanThatWasImportedKeepsItsSourceWhenItBegins() {
         // given an import that has stored a plan
         store.withCauses().apply(Plans.planned(byAnn(put("fee", "1")), PlannedTime.at(TestStore.second(50)), null,
