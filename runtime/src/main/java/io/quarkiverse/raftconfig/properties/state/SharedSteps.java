@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.properties.state;
 
 import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -9,8 +8,9 @@ import java.util.function.Supplier;
  * last step on the way to each state. Not thread-safe.
  */
 public final class SharedSteps {
-    private final Map<PublishedState, Step> steps = new IdentityHashMap<>();
+    private final IdentityHashMap<PublishedState, Step> steps = new IdentityHashMap<>();
 
+    @SuppressWarnings("ArrayRecordComponent") // Steps are never compared.
     private record Step(DeltaEncoder.Head head, long newestKey, byte[] bytes) {
     }
 
