@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.runtime.boot;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.HashMap;
 import java.util.List;
@@ -41,9 +41,11 @@ public final class TrainingRun {
     private final String port;
     private final String otherPort;
 
+    @SuppressWarnings("AddressSelection") // HOST is not a name.
     private TrainingRun() {
-        try (ServerSocket one = new ServerSocket(0, 1, InetAddress.getByName(HOST));
-                ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
+        try (ServerSocket one = new ServerSocket(); ServerSocket other = new ServerSocket()) {
+            one.bind(new InetSocketAddress(HOST, 0));
+            other.bind(new InetSocketAddress(HOST, 0));
             port = Integer.toString(one.getLocalPort());
             otherPort = Integer.toString(other.getLocalPort());
         } catch (IOException e) {

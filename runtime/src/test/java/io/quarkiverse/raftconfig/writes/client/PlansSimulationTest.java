@@ -308,9 +308,16 @@ class PlansSimulationTest {
             Due planned = removed == null ? null : due.get(removed.name());
             if (removed != null && planned != null && planned.kind == Kind.BEGIN
                     && planned.write.value.equals(removed.value())) {
-                assertThat(planned.write.until).as("seed %d, revision %d: %s was not made", seed, revision, planned.write)
-                        .isNotNull().extracting(PlannedTime::at).isNotNull();
-                assertThat(removed.until()).isBeforeOrEqualTo(Instant.ofEpochMilli(loop.wallClockMillis()));
+                String notMade = "seed " + seed + ", revision " + revision + ": " + planned.write + " was not made";
+                assertThat(planned.write.until).as(notMade).isNotNull();
+                PlannedTime until = Objects.requireNonNull(planned.write.until);
+                if (until.isDuration() && planned.stops == stops) {
+                    long endMillis = planned.dueMillis - planned.time.millis() + until.millis();
+                    assertThat(now()).as(notMade).isGreaterThanOrEqualTo(endMillis - 100);
+                } else {
+                    // After a stop of all nodes, the announced end of a duration counts too.
+                    assertThat(removed.until()).as(notMade).isBeforeOrEqualTo(Instant.ofEpochMilli(loop.wallClockMillis()));
+                }
                 due.remove(removed.name());
             }
         }
