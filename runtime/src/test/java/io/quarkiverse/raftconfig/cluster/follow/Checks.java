@@ -103,17 +103,25 @@ final class Checks {
             Transaction change = new Transaction("bob", null, null, List.of(new Change(name, "1", Expectation.none()),
                     new Change(prefix + (lastWrite - 20), null, Expectation.none())));
             SessionCommand write = new SessionCommand(lastWrite, 1, begun.state().lastApplied(), change);
+            long restores = restores();
             follower.ask(new FeedRequest.Write(begun.cluster(), Bytes.wrap(CommandCodec.encode(write))), response -> {
                 FeedStatus now = follower.feedStatus();
                 if (response instanceof FeedResponse.Written written && now != null) {
                     tree.count("writes");
-                    acknowledge(written.clusterRevision());
+                    if (restores == restores()) {
+                        acknowledge(written.clusterRevision());
+                    }
                     require(now.has(written.clusterRevision()), "an answered write is not visible", follower);
                     Property made = now.state().find(name);
                     require(made == null || made.version() == 1, "a write was made twice", follower);
                 }
             });
         }
+    }
+
+    /** A restore of the volumes loses acknowledged writes, so a request that spans one may not see them. */
+    private long restores() {
+        return tree.counts.getOrDefault("volumes restored", 0L);
     }
 
     private void acknowledge(ClusterRevision clusterRevision) {
@@ -126,6 +134,7 @@ final class Checks {
     void read(Follower follower) {
         ClusterId cluster = tree.truth.living().id;
         long acknowledged = tree.truth.living().acknowledged;
+        long restores = restores();
         // Every other one is for a dry run.
         Bytes dryRun = tree.counts.getOrDefault("reads", 0L) % 2 == 0 || follower.scope != null ? null
                 : Bytes.wrap(new byte[] { 1 });
@@ -133,7 +142,7 @@ final class Checks {
             FeedStatus now = follower.feedStatus();
             if (response instanceof FeedResponse.ReadAt && now != null) {
                 tree.count("reads");
-                require(!now.cluster().equals(cluster) || now.state().revision() >= acknowledged,
+                require(!now.cluster().equals(cluster) || restores != restores() || now.state().revision() >= acknowledged,
                         "a linearizable read misses a write", follower);
             }
         });
