@@ -492,6 +492,21 @@ class FollowerProtocolTest {
     }
 
     @Test
+    void anApplicationIsCountedAsSoonAsItCanBeAsked() {
+        // given a node that has reported its revision, before its application runs
+        follow(OURS);
+        now += FeedTiming.REPORT_MILLIS_MIN;
+        step(NOTHING);
+
+        ApplicationBuild orders = new ApplicationBuild("orders", "1", List.of());
+        FollowEffects effects = step(new FollowInput.ApplicationRuns(orders, null));
+
+        assertThat(effects.send()).extracting(FollowEffects.Send::frame).satisfiesExactly(
+                frame -> assertThat(((FeedFrame.Builds) frame).builds()).containsExactly(orders),
+                frame -> assertThat(((FeedFrame.Census) frame).builds()).containsOnlyKeys(orders));
+    }
+
+    @Test
     void aReportDoesNotRaiseTheRevisionOfAnInstanceThatHasLeft() {
         // given one below that has missed a write
         FollowerCensus above = followWithOneBelow();
