@@ -155,6 +155,22 @@ class ConsoleEditsIT {
     }
 
     @Test
+    void thePageFollowsItsAddressBeforeTheNextKeyIsTyped() {
+        Visitor alice = CONSOLE.visitor("alice");
+        alice.select("shop.discount-percent");
+
+        // The browser handles no input while this function runs.
+        Object title = alice.page().locator(".detail").evaluate("""
+                async detail => {
+                    location.hash = '#/properties/edits.next';
+                    await Promise.resolve();
+                    return detail.querySelector('.title').textContent;
+                }""");
+
+        Assertions.assertThat(title).isEqualTo("edits.next");
+    }
+
+    @Test
     void errorsDisappearWithTheirCause() {
         // given a value that the application can't use, as long as another one is missing
         CONSOLE.nodes().put("alice", "edits.caused", "1");

@@ -96,6 +96,8 @@ export class App {
     #root;
     /** @type {{ text: string, undo?: () => void } | null} */
     #toast = null;
+    /** The address that the page shows. */
+    #hash = '';
     #scheduled = false;
     #stop = new AbortController();
 
@@ -106,7 +108,8 @@ export class App {
 
     start() {
         const { signal } = this.#stop;
-        addEventListener('hashchange', () => this.#navigated(), { signal });
+        // Unlike hashchange, this event comes at once, so no click or key reaches the page of the earlier address.
+        addEventListener('popstate', () => location.hash !== this.#hash && this.#navigated(), { signal });
         addEventListener('beforeunload', (event) => this.drafts.all.size > 0 && !this.session.login && event.preventDefault(), {
             signal,
         });
@@ -164,11 +167,10 @@ export class App {
         const wanted = addressOf(name);
         if (location.hash === wanted) {
             this.enter();
-            this.focus('value');
         } else {
-            addEventListener('hashchange', () => this.focus('value'), { once: true });
             location.hash = wanted;
         }
+        this.focus('value');
     }
 
     /** Shows the current state, soon. */
@@ -183,6 +185,7 @@ export class App {
     }
 
     #navigated() {
+        this.#hash = location.hash;
         const { frame, route } = place();
         if (frame !== this.frame.name) {
             this.#files.forget();

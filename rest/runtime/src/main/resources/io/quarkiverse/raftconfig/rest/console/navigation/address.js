@@ -38,6 +38,16 @@ export function addressOf(name, frame) {
     return address(name ? ['properties', name] : ['properties'], frame);
 }
 
+/**
+ * Goes to another address, which takes the place of the present one in the history of the browser.
+ *
+ * @param {string[]} route
+ * @param {string} frame
+ */
+export function redirect(route, frame) {
+    location.replace(new URL(address(route, frame), location.href));
+}
+
 /** @param {string} text which a user may have typed into the address */
 function decoded(text) {
     try {

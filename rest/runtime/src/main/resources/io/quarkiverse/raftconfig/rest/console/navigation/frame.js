@@ -4,7 +4,7 @@ import { Part } from '../part.js';
 import { select } from '../widgets/forms.js';
 import { visible } from '../widgets/hidden-characters.js';
 import { some } from '../widgets/labels.js';
-import { address, ALL, place, SHARED } from './address.js';
+import { address, ALL, redirect, SHARED } from './address.js';
 
 /** Whose properties all pages show and change: those of one application, the shared ones, or all. It is part of the address. */
 export class Frame extends Part {
@@ -98,7 +98,7 @@ export class Frame extends Part {
         const owner = route[0] === 'properties' ? applications.ownerOf(route[1] ?? '') : undefined;
         const wanted = owner && session.may('read', `%${owner}.`) ? owner : this.name || this.#only;
         if (wanted && wanted !== this.name) {
-            this.#redirect(route, wanted);
+            redirect(route, wanted);
         }
     }
 
@@ -106,18 +106,7 @@ export class Frame extends Part {
     open() {
         const { choice, properties, setup } = this.app;
         const isNew = setup.isAvailable && choice.isStopped && !properties.stored.some(({ name }) => this.covers(name));
-        this.#redirect([isNew ? 'setup' : 'properties'], this.name);
-    }
-
-    /**
-     * @param {string[]} route
-     * @param {string} frame
-     */
-    #redirect(route, frame) {
-        // The address may have changed, with its event still to come.
-        if (JSON.stringify(place()) === JSON.stringify({ frame: this.name, route: this.app.route })) {
-            location.replace(new URL(address(route, frame), location.href));
-        }
+        redirect([isNew ? 'setup' : 'properties'], this.name);
     }
 
     /** The bar below the header. */
