@@ -131,10 +131,12 @@ final class SourceReporter {
         List<FeedFrame> frames = new ArrayList<>();
         // First, because the source takes a follower that reports without its builds for one of an earlier version.
         addBuilds(now, frames);
-        addReport(now, source, revision, isAliveDue, frames);
-        if (!frames.isEmpty() || now - sent.checkedAtMillis >= FeedTiming.TICK_MILLIS) {
+        if (addReport(now, source, revision, isAliveDue, frames) || now - sent.checkedAtMillis >= FeedTiming.TICK_MILLIS) {
             sent.checkedAtMillis = now;
             addOutdated(frames);
+            addCensus(now, source, revision, frames);
+        } else if (!frames.isEmpty()) {
+            // An application that has just announced its build is counted at once.
             addCensus(now, source, revision, frames);
         }
         if (isSameCluster) {
@@ -156,14 +158,15 @@ final class SourceReporter {
                 Math.min(sent.checkedAtMillis + FeedTiming.TICK_MILLIS, sent.reportedAtMillis + FeedTiming.REPORT_MILLIS_MAX));
     }
 
-    private void addReport(long now, FeedSource source, long revision, boolean isAliveDue, List<FeedFrame> frames) {
+    /** Returns whether the report was due. */
+    private boolean addReport(long now, FeedSource source, long revision, boolean isAliveDue, List<FeedFrame> frames) {
         FeedFrame.Report report = feedProtocol.census().total().and(new FeedFrame.Report(1, revision));
         // A later revision is not urgent once the application runs, because a write that waits for it asks it.
         boolean isOnlyLater = constraints != null && report.followers() == sent.report.followers()
                 && 0 < sent.report.lowestRevision() && sent.report.lowestRevision() < report.lowestRevision();
         long pauseMillis = isOnlyLater ? FeedTiming.TICK_MILLIS : FeedTiming.REPORT_MILLIS_MIN;
         if (!isAliveDue && (report.equals(sent.report) || now - sent.reportedAtMillis < pauseMillis)) {
-            return;
+            return false;
         }
         sent.report = report;
         sent.revision = revision;
@@ -172,6 +175,7 @@ final class SourceReporter {
             sent.census = sent.census.after(report);
         }
         frames.add(report);
+        return true;
     }
 
     private void addOutdated(List<FeedFrame> frames) {

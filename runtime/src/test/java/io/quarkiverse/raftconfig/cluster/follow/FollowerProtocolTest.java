@@ -507,6 +507,24 @@ class FollowerProtocolTest {
     }
 
     @Test
+    void aNewBuildBelowDoesNotDelayTheNextCensus() {
+        // given a census, and just before the next one is due an instance below that announces its build
+        followWithOneBelow();
+        long dueAtMillis = now + FeedTiming.TICK_MILLIS;
+        now = dueAtMillis - 100;
+        ApplicationBuild next = new ApplicationBuild("billing", "2", List.of());
+        feedProtocol.received(now, 1, new FeedFrame.Builds(List.of(next)), FollowerIdentity.PEER);
+        feedProtocol.received(now, 1, FeedFrame.Census.of(next, BuildInstances.of(1, 1)), FollowerIdentity.PEER);
+        assertThat(step(NOTHING).send()).extracting(FollowEffects.Send::frame)
+                .hasExactlyElementsOfTypes(FeedFrame.Builds.class);
+
+        now = dueAtMillis;
+
+        assertThat(step(NOTHING).send()).extracting(FollowEffects.Send::frame)
+                .hasExactlyElementsOfTypes(FeedFrame.Census.class);
+    }
+
+    @Test
     void aReportDoesNotRaiseTheRevisionOfAnInstanceThatHasLeft() {
         // given one below that has missed a write
         FollowerCensus above = followWithOneBelow();
