@@ -155,7 +155,7 @@ class ConsoleEditsIT {
     }
 
     @Test
-    void thePageFollowsItsAddressBeforeTheNextKeyIsTyped() {
+    void thePageFollowsItsAddressBeforeAnyFurtherInput() {
         Visitor alice = CONSOLE.visitor("alice");
         alice.select("shop.discount-percent");
 

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.it.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 import org.assertj.core.api.Assertions;
@@ -117,6 +118,27 @@ class ConsoleFramesIT {
         alice.button("Review and save").click();
 
         assertThat(alice.dialog()).containsText("This would also change properties of: Shared values.");
+    }
+
+    @Test
+    void anUnsavedChangeComesBackInTheFrameOfItsUser() {
+        // given an administrator with an unsaved change, and after her a user who has only one application
+        Visitor browser = STORE.visitor("alice").open("#/properties/pricing.currency");
+        browser.value().fill("USD");
+        become(browser, "olga");
+        browser.page().waitForURL("**/applications/orders/**");
+
+        // when the administrator is back, and the page was not loaded again
+        become(browser, "alice");
+
+        assertThat(browser.value()).hasValue("USD");
+    }
+
+    /** As if the user had logged in with another tab. */
+    private static void become(Visitor browser, String user) {
+        browser.page().setExtraHTTPHeaders(Map.of("Authorization", Nodes.credentials(user)));
+        browser.hide(false);
+        assertThat(browser.page().locator(".user")).hasText(user);
     }
 
     @Test

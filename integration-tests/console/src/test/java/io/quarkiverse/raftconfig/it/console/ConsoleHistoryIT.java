@@ -159,6 +159,7 @@ class ConsoleHistoryIT {
         Visitor alice = CONSOLE.visitor("alice");
         alice.go("History");
         alice.page().getByRole(AriaRole.SEARCHBOX).fill("era.");
+        alice.page().waitForURL("**/history/era.");
         assertThat(alice.page().locator(".timeline > li")).hasCount(3);
 
         // when she compares the first with the last

@@ -108,8 +108,11 @@ export class App {
 
     start() {
         const { signal } = this.#stop;
-        // Unlike hashchange, this event comes at once, so no click or key reaches the page of the earlier address.
-        addEventListener('popstate', () => location.hash !== this.#hash && this.#navigated(), { signal });
+        // Unlike hashchange, popstate fires synchronously, so no click or key reaches the previous page. But it also fires
+        // for a link to the present address, and when the user goes to another page of the Dev UI.
+        const { pathname } = location;
+        const isNew = () => location.hash !== this.#hash && location.pathname === pathname;
+        addEventListener('popstate', () => isNew() && this.#navigated(), { signal });
         addEventListener('beforeunload', (event) => this.drafts.all.size > 0 && !this.session.login && event.preventDefault(), {
             signal,
         });

@@ -39,7 +39,7 @@ export function addressOf(name, frame) {
 }
 
 /**
- * Goes to another address, which takes the place of the present one in the history of the browser.
+ * Goes to another address, and replaces the current entry in the browser's history.
  *
  * @param {string[]} route
  * @param {string} frame

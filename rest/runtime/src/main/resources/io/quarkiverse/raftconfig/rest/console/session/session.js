@@ -151,7 +151,6 @@ export class Session extends Part {
     #use(caller) {
         this.login = null;
         this.app.api.user = caller.name;
-        this.app.drafts.belongTo(caller.name);
         if (JSON.stringify(caller) !== JSON.stringify(this.caller)) {
             this.caller = caller;
             this.#live.forget();
@@ -162,6 +161,8 @@ export class Session extends Part {
             this.app.choice.other = undefined;
             this.app.setup.leave();
         }
+        // Last, because it may go to an address, which depends on the rights of this user.
+        this.app.drafts.belongTo(caller.name);
     }
 
     /** @param {AbortSignal} signal */
