@@ -78,7 +78,9 @@ class DevReloadTest {
         assertOneNode();
     }
 
+    /** One node may have several workers. That they end with it is checked where no node runs. */
     private static void assertOneNode() {
-        assertThat(Remains.threads()).contains("raft-config-loop").doesNotHaveDuplicates();
+        assertThat(Remains.threads()).filteredOn(name -> !name.equals("raft-config-worker")).contains("raft-config-loop")
+                .doesNotHaveDuplicates();
     }
 }
