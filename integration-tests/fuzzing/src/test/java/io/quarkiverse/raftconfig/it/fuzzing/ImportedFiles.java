@@ -19,6 +19,8 @@ import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 /** What clients of the HTTP API send. Only this class calls the code of that extension, in the order of an import. */
 record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements Parser {
 
+    private static final long EXPANSION_MAX = 128;
+
     static final Parser PROPERTIES = of(FileFormat.PROPERTIES, """
             «# comment NUMBER
             »TEXT = TEXT
@@ -88,8 +90,8 @@ record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements
 
     static final Parser FLAGD = new ImportedFiles(file -> TextDecoder.readFile(file, UTF_8, text -> {
         NonConfigFileDetector.rejectText(text, FileFormat.JSON);
-        return FlagdFile.read(text, text.startsWith("{") ? FileFormat.JSON : FileFormat.YAML, limits())
-                .values(FlagdFile.of(List.of(), name -> false, ImportedFiles::anyMemory), limits()).byName();
+        return FlagdFile.read(text, text.startsWith("{") ? FileFormat.JSON : FileFormat.YAML, limits(text))
+                .values(FlagdFile.of(List.of(), name -> false, ImportedFiles::anyMemory), limits(text)).byName();
     }), List.of("""
             {"$evaluators": {"staff": {"in": [{"var": "id"}, [«NUMBER, »"TEXT"]]}}, "metadata": {"team": "a"}, "flags": {
               «"fNUMBER": {"state": "ENABLED", "variants": {"on": true}, "targeting": {"if": [{"$ref": "staff"}, "on"]}},
@@ -110,16 +112,22 @@ record ImportedFiles(Consumer<byte[]> reader, List<String> templates) implements
         return new ImportedFiles(file -> TextDecoder.readFile(file, UTF_8, text -> {
             // A request that names its format skips this check.
             unlessRejected(() -> format.rejectOthers(text));
-            FlagdFile.reject(text, format, limits());
+            FlagdFile.reject(text, format, limits(text));
             NonConfigFileDetector.rejectText(text, format);
-            var values = format.read(text, limits()).byName();
+            var values = format.read(text, limits(text)).byName();
             NonConfigFileDetector.rejectValues(values, text, format, true);
             return values;
         }), List.of(templates));
     }
 
-    private static FileLimits limits() {
-        return new FileLimits(WriteLimits.DEFAULTS.importBytes(), ImportedFiles::anyMemory);
+    /**
+     * Aliases may expand a file up to the limit of an import. So a file that may have one gets a limit in proportion to its
+     * size.
+     */
+    private static FileLimits limits(String text) {
+        long bytes = WriteLimits.DEFAULTS.importBytes();
+        return new FileLimits(text.contains("*") ? Math.min(bytes, EXPANSION_MAX * text.length()) : bytes,
+                ImportedFiles::anyMemory);
     }
 
     /** The target measures the memory itself. */
