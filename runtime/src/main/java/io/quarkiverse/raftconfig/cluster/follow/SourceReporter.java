@@ -136,7 +136,7 @@ final class SourceReporter {
             addOutdated(frames);
             addCensus(now, source, revision, frames);
         } else if (!frames.isEmpty()) {
-            // An application that has just announced its build is counted at once.
+            // The first census goes with the announced build. A later one may have to wait for a second.
             addCensus(now, source, revision, frames);
         }
         if (isSameCluster) {

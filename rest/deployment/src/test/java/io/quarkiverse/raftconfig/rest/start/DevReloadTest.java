@@ -78,7 +78,7 @@ class DevReloadTest {
         assertOneNode();
     }
 
-    /** One node may have several workers. That they end with it is checked where no node runs. */
+    /** A node may have several workers. The test checks after the failed start that none is left. */
     private static void assertOneNode() {
         assertThat(Remains.threads()).filteredOn(name -> !name.equals("raft-config-worker")).contains("raft-config-loop")
                 .doesNotHaveDuplicates();
