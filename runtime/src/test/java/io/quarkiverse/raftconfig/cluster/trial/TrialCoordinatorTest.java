@@ -11,6 +11,7 @@ import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
@@ -216,6 +217,20 @@ class TrialCoordinatorTest {
         assertThat(coordinator.verdict()).isNull();
         play(coordinator, TrialCoordinator.BEAT_MILLIS, all(37, SHOP, Vote.FINE).and(all(3, SHOP, Vote.LOST)));
         assertThat(reason(coordinator)).isEqualTo(Reason.LOST);
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "19, OBJECTED", "20, AGREED" })
+    void afterTheFirstStepOneInTwentyInstancesMayObject(int instances, Reason expected) {
+        // given a value with which the first instance was fine
+        play(coordinator, CALL_MILLIS, all(instances, SHOP, Vote.FINE));
+        play(coordinator, ONE_MILLIS, one(Vote.FINE));
+
+        // when all instances use it, and one objects until the end
+        play(coordinator, ALL_MILLIS, all(instances - 1, SHOP, Vote.FINE).and(one(Vote.OBJECTED)));
+
+        // then the number of instances decides
+        assertThat(reason(coordinator)).isEqualTo(expected);
     }
 
     @Test
