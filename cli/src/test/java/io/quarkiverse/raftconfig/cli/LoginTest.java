@@ -71,6 +71,19 @@ class LoginTest {
                 .contains("\"user\":\"pipeline\"");
     }
 
+    /** The address lacks {@code quarkus.rest.path}, so the request gets to the login of the service. */
+    @ParameterizedTest
+    @ValueSource(ints = { 401, 403 })
+    void namesThePathIfSomethingElseThanTheStoreRejectsTheLogin(int status) {
+        user.variables.putAll(Map.of("RAFT_CONFIG_USER", "admin", "RAFT_CONFIG_PASSWORD", "right"));
+
+        store.answer(FakeStore.of(status, "text/plain", ""));
+        assertThat(user.run("get", "x").failure(1)).contains("may lack a path", "quarkus.rest.path");
+
+        store.answer(problem(status, "unauthorized"));
+        assertThat(user.run("get", "x").failure(1)).doesNotContain("path");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = { "UTF-8", "UTF-16LE", "UTF-16BE" })
     void readsAFileWithQuotesInTheEncodingOfItsMark(String encoding) throws IOException {

@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +90,7 @@ final class Login {
     }
 
     /** Java drops the body of this response after a write, so the problem is made here. */
-    CommandFailure rejected(BooleanSupplier offersLogin) {
+    CommandFailure rejected(BooleanSupplier offersLogin, List<String> otherCauses) {
         String store = "The store " + settings.name();
         String logIn = "Run: raft-config login" + settings.option();
         String variables = settings.variableName("user") + " and " + settings.variableName("password") + ", or "
@@ -105,7 +106,7 @@ final class Login {
         } else if (offersLogin.getAsBoolean()) {
             wayOut = logIn;
         }
-        return new CommandFailure(ExitCode.REJECTED, List.of(wayOut),
+        return new CommandFailure(ExitCode.REJECTED, Stream.concat(Stream.of(wayOut), otherCauses.stream()).toList(),
                 Json.EMPTY.with("type", Response.PROBLEM + "unauthorized").with("title", "Authentication is required")
                         .with("status", HttpURLConnection.HTTP_UNAUTHORIZED).with("detail", message).with("user", user));
     }

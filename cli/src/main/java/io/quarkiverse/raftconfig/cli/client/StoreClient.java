@@ -246,13 +246,18 @@ public final class StoreClient {
     }
 
     private CommandFailure rejected(Request request, Response response) {
+        List<String> lines = new ArrayList<>();
+        boolean isRefused = response.status() == 401 || response.status() == 403;
+        if (isRefused && !response.isProblem()) {
+            lines.add("This answer is not from the store, so its URL may lack a path. For a service with "
+                    + "quarkus.rest.path=/api or quarkus.http.root-path=/api, the URL ends with /api/raft-config.");
+        }
         if (response.status() == 401 && request.usesLogin()) {
-            return login.rejected(() -> !loginOffer().isMissing());
+            return login.rejected(() -> !loginOffer().isMissing(), lines);
         }
         Body body = request.body();
-        List<String> lines = new ArrayList<>();
         if (!response.isProblem()) {
-            lines.add("The request was rejected with HTTP status " + response.status() + "."
+            lines.add(0, "The request was rejected with HTTP status " + response.status() + "."
                     + (response.status() == 413 ? " Raise quarkus.http.limits.max-body-size, or the limit of a proxy." : ""));
         }
         if (response.status() == 413 && body.origin() != null) {
