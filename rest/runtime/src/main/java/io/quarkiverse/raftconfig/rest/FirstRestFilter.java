@@ -6,6 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 import jakarta.ws.rs.NameBinding;
@@ -15,14 +16,21 @@ import org.jboss.resteasy.reactive.server.spi.ResteasyReactiveContainerRequestFi
 import org.jboss.resteasy.reactive.server.spi.ServerRequestContext;
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.compat.RestInternals;
+import io.quarkiverse.raftconfig.rest.http.FilterThreads;
 import io.quarkiverse.raftconfig.rest.http.MemoryClaim;
+import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * The first filter of Quarkus REST for requests to this API. It waits for the body, so that the filters of the application can
- * read it. If those may block, it moves the request to a worker of the node. Quarkus REST would take one of the application,
- * also to read a body above 10 KB, and all of those may be blocked.
+ * The first filter of Quarkus REST for requests to this API. It rejects a request that {@link RequestFilter} has not seen,
+ * because Vert.x and Quarkus REST do not agree on the meaning of every path.
+ * <p>
+ * It then waits for the body, so that the filters of the application can read it. If those may block, it moves the request to
+ * one of the {@link FilterThreads}. Quarkus REST would take a worker of the application, also to read a body above 10 KB, and
+ * all of those may be blocked.
  * <p>
  * {@link RequestFilter} can't wait for the body itself, because Quarkus REST fails for a request of HTTP/2 that has ended.
  */
@@ -52,6 +60,8 @@ public class FirstRestFilter implements ResteasyReactiveContainerRequestFilter {
         RoutingContext context = RestInternals.routingContext(request);
         Steps steps = context.get(STEPS);
         if (steps == null) {
+            UnreadBody.skip(context, false);
+            filtered.abortWith(Responses.withoutHeaders(Route.noSuchPath("").response()));
             return;
         }
         context.put(REQUEST, request);
@@ -69,12 +79,20 @@ public class FirstRestFilter implements ResteasyReactiveContainerRequestFilter {
 
     /** The second filter. Quarkus REST keeps an executor for the response only if it gets it from within a filter. */
     public static class ToWorker implements ResteasyReactiveContainerRequestFilter {
+        private final FilterThreads threads = new FilterThreads();
+
         @Override
         public void filter(ResteasyReactiveContainerRequestContext filtered) {
             ServerRequestContext request = filtered.getServerRequestContext();
-            Steps steps = RestInternals.routingContext(request).get(STEPS);
-            if (steps != null && steps.needsWorker) {
-                RestInternals.continueOn(request, steps.memory.workersForFilters());
+            RoutingContext context = RestInternals.routingContext(request);
+            if (!context.<Steps> get(STEPS).needsWorker) {
+                return;
+            }
+            Executor executor = threads.admit(Caller.of(context).account(), Route.isRead(context.request()));
+            if (executor == null) {
+                filtered.abortWith(Responses.withoutHeaders(Problem.filtersBlocked().response()));
+            } else {
+                RestInternals.continueOn(request, executor);
             }
         }
     }

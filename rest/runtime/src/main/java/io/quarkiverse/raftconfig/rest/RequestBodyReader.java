@@ -16,7 +16,6 @@ import io.quarkiverse.raftconfig.rest.http.MemoryClaim;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
@@ -76,7 +75,7 @@ final class RequestBodyReader {
 
     /** Whether {@code request} has a body that is not known to be small, and that no handler has read yet. */
     static boolean mayBeLarge(HttpServerRequest request) {
-        boolean takesBody = !request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD);
+        boolean takesBody = !Route.isRead(request);
         boolean inChunks = request.version() == HttpVersion.HTTP_2 || request.headers().contains("Transfer-Encoding");
         boolean hasUnknownLength = takesBody && inChunks && !request.headers().contains("Content-Length");
         return (hasUnknownLength || contentLength(request) > SMALL_BYTES_MAX) && !request.isEnded();

@@ -59,7 +59,7 @@ public class RequestFilter {
      * @param path of the API on this server, without a slash at its end
      * @param secured whether callers must be authenticated, and need rights
      * @param bodyBytesMax the limit of the application's HTTP server
-     * @param hasBlockingFilters whether the filters of the application must run on the workers of the node
+     * @param hasBlockingFilters whether the filters of the application must run on threads of ours
      */
     public record Scope(String path, boolean secured, long bodyBytesMax, boolean hasBlockingFilters) {
     }
@@ -186,15 +186,9 @@ public class RequestFilter {
         reject(context, false, problem);
     }
 
-    /** A small body is skipped. For any other, the connection is closed: see {@link UnreadBody#skipAndClose}. */
     private void reject(RoutingContext context, boolean hasRight, Problem problem) {
-        HttpServerRequest request = context.request();
-        if (RequestBodyReader.mayBeLarge(request)) {
-            UnreadBody.skipAndClose(context, hasRight);
-        } else if (!request.isEnded()) {
-            request.resume();
-        }
-        write(request, problem);
+        UnreadBody.skip(context, hasRight);
+        write(context.request(), problem);
     }
 
     private void write(HttpServerRequest request, Problem problem) {

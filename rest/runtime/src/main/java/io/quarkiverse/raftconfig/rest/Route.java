@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.reason.CodedReason;
 import io.quarkiverse.raftconfig.reason.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.vertx.core.http.HttpServerRequest;
 
 /**
  * A route of the API. {@link ApiResource} is the table of routes: the annotations of each method are one row. A method without
@@ -77,10 +78,18 @@ record Route(String method, String prefix, Pattern path, Access access) {
         if (!allowed.isEmpty()) {
             return Problem.methodNotAllowed(allowed);
         }
+        return noSuchPath(path);
+    }
+
+    static Problem noSuchPath(String path) {
         boolean named = path.startsWith("properties/") || path.startsWith("plans/");
         CodedReason reason = ReasonCode.NO_SUCH_PATH
                 .of("This API does not have this path" + (named ? ". In the name of a property, encode / as %2F" : ""));
         return Problem.notFound(reason.message()).because(reason);
     }
 
+    static boolean isRead(HttpServerRequest request) {
+        String method = request.method().name();
+        return method.equals("GET") || method.equals("HEAD");
+    }
 }

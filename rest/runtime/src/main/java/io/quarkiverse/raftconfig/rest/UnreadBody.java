@@ -6,11 +6,21 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
 
-/** Ends a request that is rejected before its large body was read. Runs on the event loop of the request. */
+/** Ends a request that is rejected before its body was read. Runs on the event loop of the request. */
 final class UnreadBody {
     private static final long LINGER_MILLIS = 2_000;
 
     private UnreadBody() {
+    }
+
+    /** A small body is skipped. For any other, the connection is closed: see {@link #skipAndClose}. */
+    static void skip(RoutingContext context, boolean hasRight) {
+        HttpServerRequest request = context.request();
+        if (RequestBodyReader.mayBeLarge(request)) {
+            skipAndClose(context, hasRight);
+        } else if (!request.isEnded()) {
+            request.resume();
+        }
     }
 
     /**

@@ -43,7 +43,7 @@ public final class BlockingFiltersProcessor {
     private static final Pattern PLATFORM = Pattern
             .compile("(org\\.jboss\\.resteasy|io\\.smallrye|io\\.quarkus\\..*\\.runtime)\\..*");
 
-    /** The filters run on the workers of the node, and not on those of the application. */
+    /** The filters run on threads of ours, and not on the workers of the application. */
     public static final class FiltersOnOwnWorkers extends SimpleBuildItem {
     }
 

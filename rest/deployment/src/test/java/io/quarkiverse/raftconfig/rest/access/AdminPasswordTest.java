@@ -1,19 +1,24 @@
 package io.quarkiverse.raftconfig.rest.access;
 
 import static io.restassured.RestAssured.get;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.startsWith;
+
+import java.io.IOException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import io.quarkiverse.raftconfig.it.PathSpellings;
 import io.quarkiverse.raftconfig.rest.GreetingResource;
 import io.quarkus.test.QuarkusUnitTest;
+import io.restassured.RestAssured;
 
 /** An application without a login of its own. */
 class AdminPasswordTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(AdminPassword.class, GreetingResource.class))
+            .withApplicationRoot(jar -> jar.addClasses(AdminPassword.class, GreetingResource.class, PathSpellings.class))
             .overrideConfigKey("quarkus.raft-config.rest.security", "required")
             .overrideConfigKey("greeting", "Hi")
             .overrideRuntimeConfigKey(AdminPassword.SETTING, AdminPassword.VALUE);
@@ -27,6 +32,11 @@ class AdminPasswordTest {
     void nothingElseOpensThem() {
         AdminPassword.othersOpenNothing();
         get(AdminPassword.PAGE).then().statusCode(401).header("WWW-Authenticate", startsWith("Basic "));
+    }
+
+    @Test
+    void noSpellingOfAPathGetsPastTheLogin() throws IOException {
+        assertThat(PathSpellings.notRejected(RestAssured.port, "/raft-config/v1")).isEmpty();
     }
 
     @Test

@@ -98,17 +98,8 @@ public final class MemoryClaim {
 
     /** The worker threads of the caller, for work that may take long. */
     public Executor workers() {
-        return workers("");
-    }
-
-    /** As {@link #workers}, for the filters of the application. They must not wait for the large requests of the caller. */
-    public Executor workersForFilters() {
-        return workers("filters of ");
-    }
-
-    private Executor workers(String share) {
-        return RequestWorkers.inThisContext(
-                task -> budget.workers.execute(share + String.join(" ", new TreeSet<>(account().names())), task));
+        return RequestWorkers
+                .inThisContext(task -> budget.workers.execute(String.join(" ", new TreeSet<>(account().names())), task));
     }
 
     private synchronized SharedPermits.Account account() {

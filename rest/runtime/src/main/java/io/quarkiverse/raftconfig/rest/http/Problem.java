@@ -306,6 +306,10 @@ public final class Problem extends RuntimeException {
         return tooManyRequests("This node gets more writes than it can handle. Retry later, or send fewer writes at a time");
     }
 
+    public static Problem filtersBlocked() {
+        return tooManyRequests("Too many requests are waiting in the REST filters of this application. Retry later");
+    }
+
     private static Problem tooManyRequests(String detail) {
         return new Problem(429, "too-many-requests", "Too many requests", detail).retryLater();
     }

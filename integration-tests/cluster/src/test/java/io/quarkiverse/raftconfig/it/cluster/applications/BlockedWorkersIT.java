@@ -32,12 +32,17 @@ import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Shell;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
-/** All workers of three replicas wait for a database, and further requests keep arriving. The store must work anyway. */
+/**
+ * All workers of three replicas wait for a database, and further requests keep arriving. Some reads of the operator wait for it
+ * too, in a filter of the service. The store must work anyway.
+ */
 @Tag("processes")
 class BlockedWorkersIT {
     private static final Path DIRECTORY = ThreeReplicas.directory(BlockedWorkersIT.class);
     private static final int WORKERS = 20;
     private static final int QUEUE_SIZE = 5;
+    /** More than a node has workers. */
+    private static final int READS_IN_FILTER = 20;
     private static final String LOGIN = "Basic "
             + Base64.getEncoder().encodeToString("admin:of-admin".getBytes(StandardCharsets.UTF_8));
 
@@ -58,6 +63,7 @@ class BlockedWorkersIT {
     void anOperatorCanStillSeeAndChangeValues(boolean hasBoundedQueue) throws IOException {
         start(hasBoundedQueue);
         blockAllWorkers();
+        blockReadsInTheFilter();
 
         // The probes, the console and its reads answer.
         for (Replica replica : cluster.replicas()) {
@@ -88,7 +94,7 @@ class BlockedWorkersIT {
         leader.handle().destroy();
         soon().until(() -> others.stream().anyMatch(it -> status(it).path("role").asText().equals("LEADER")));
         assertThat(leader.isAlive()).isTrue();
-        assertThat(others).allSatisfy(it -> assertThat(waitingQueries(it)).isEqualTo(WORKERS));
+        assertThat(others).allSatisfy(it -> assertThat(waitingQueries(it)).isEqualTo(WORKERS + READS_IN_FILTER));
 
         // Once the database answers, the observers get what they have missed, and what follows.
         load.shutdownNow();
@@ -124,6 +130,17 @@ class BlockedWorkersIT {
         }
         var unused = load.scheduleWithFixedDelay(this::requestOrders, 0, 500, TimeUnit.MILLISECONDS);
         soon().until(() -> cluster.replicas().stream().allMatch(it -> waitingQueries(it) == WORKERS));
+    }
+
+    private void blockReadsInTheFilter() {
+        for (Replica replica : cluster.replicas()) {
+            HttpRequest read = HttpRequest.newBuilder(replica.uri().resolve("/raft-config/v1/properties"))
+                    .headers("Authorization", LOGIN, "Session", "of the operator").build();
+            for (int i = 0; i < READS_IN_FILTER; i++) {
+                var unused = customers.sendAsync(read, BodyHandlers.discarding());
+            }
+        }
+        soon().until(() -> cluster.replicas().stream().allMatch(it -> waitingQueries(it) == WORKERS + READS_IN_FILTER));
     }
 
     private void requestOrders() {
