@@ -190,6 +190,9 @@
                                         <exclude>**/RestClientSettingsTest.java</exclude>
                                         <exclude>**/PipelineImportsTest.java</exclude>
                                         <exclude>**/RejectedValuesTest.java</exclude>
+                                        <exclude>**/RootPathLoginTest.java</exclude>
+                                        <exclude>**/SecurityWithoutLoginTest.java</exclude>
+                                        <exclude>**/WrongPasswordsTest.java</exclude>
                                         <exclude>**/NamedApplicationTest.java</exclude>
                                         <exclude>**/StartupValuesTest.java</exclude>
                                         <exclude>**/TeamsTest.java</exclude>

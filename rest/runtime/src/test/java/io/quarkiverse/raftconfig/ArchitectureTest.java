@@ -191,6 +191,7 @@ class ArchitectureTest {
                         "compat"),
                         "jakarta.inject..", "io.netty.handler.codec.http"));
         arrows.put(".rest.access", with(and(http, "rest.http"), MICROPROFILE_CONFIG, "jakarta.inject..",
+                "jakarta.annotation",
                 // Who calls: only Quarkus knows.
                 "io.quarkus.security..", "io.quarkus.vertx.http.runtime.security.."));
         arrows.put(".rest.files", with(and(http, "rest.http"), "org.yaml.snakeyaml.."));

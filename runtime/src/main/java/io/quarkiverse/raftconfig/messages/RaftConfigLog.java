@@ -486,6 +486,22 @@ public interface RaftConfigLog extends BasicLogger {
             + "admin, set a password in the environment variable QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD.")
     void apiWithoutLogin();
 
+    @LogMessage(level = Logger.Level.INFO)
+    @Message(id = 5210, value = "The HTTP API and the console accept only the users of this application who have a role of "
+            + "quarkus.raft-config.rights. If it has no login, they are closed. To open them for the user admin, set a "
+            + "password in the environment variable QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD.")
+    void apiWithoutAdmin();
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5211, value = "%s is not read as it is written, so a login with the written text fails. Quarkus reads $$ and "
+            + "\\$ as $, and ${...} as a variable. Ignore this if you meant that, or else choose a text without $.")
+    void passwordChanged(String setting);
+
+    @LogMessage(level = Logger.Level.ERROR)
+    @Message(id = 5212, value = "Nobody can log in with %s, because Java could not decode some of its characters. Start the "
+            + "application with LC_ALL=C.UTF-8 and write the text in UTF-8, or use only ASCII characters.")
+    void passwordNotDecoded(String setting);
+
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 5204, value = "The application could not check the credentials of a request to the HTTP API, so the request failed "
             + "with status 503. Check whether the application can reach its identity provider.")

@@ -6,6 +6,8 @@ import jakarta.decorator.Delegate;
 import jakarta.enterprise.inject.Any;
 import jakarta.inject.Inject;
 
+import io.quarkiverse.raftconfig.rest.access.PasswordSettings;
+import io.quarkus.security.AuthenticationFailedException;
 import io.quarkus.security.identity.AuthenticationRequestContext;
 import io.quarkus.security.identity.IdentityProvider;
 import io.quarkus.security.identity.SecurityIdentity;
@@ -14,7 +16,8 @@ import io.smallrye.mutiny.Uni;
 
 /**
  * Lets Quarkus check passwords on the event loop. Quarkus would change to a worker thread, because other realms ask a database.
- * The users of the store are in memory, so that change costs more than the check.
+ * The users of the store are in memory, so that change costs more than the check. Also rejects passwords that Java could not
+ * decode.
  */
 @Decorator
 @Priority(0)
@@ -36,6 +39,9 @@ class PasswordLogin implements IdentityProvider<UsernamePasswordAuthenticationRe
     @Override
     public Uni<SecurityIdentity> authenticate(UsernamePasswordAuthenticationRequest request,
             AuthenticationRequestContext context) {
+        if (PasswordSettings.isUndecoded(new String(request.getPassword().getPassword()))) {
+            return Uni.createFrom().failure(new AuthenticationFailedException());
+        }
         return users.authenticate(request, ON_THIS_THREAD);
     }
 }

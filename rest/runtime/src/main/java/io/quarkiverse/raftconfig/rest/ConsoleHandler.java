@@ -68,7 +68,7 @@ public final class ConsoleHandler {
         @Nullable
         String fileOf(RoutingContext context) {
             String requested = context.normalizedPath();
-            if (!isRead(context) || !requested.startsWith(path + "/")) {
+            if (!Route.isRead(context.request()) || !requested.startsWith(path + "/")) {
                 return null;
             }
             String name = requested.substring(path.length() + 1);
@@ -110,7 +110,7 @@ public final class ConsoleHandler {
     public void handle(RoutingContext context, Site site) {
         String path = context.normalizedPath();
         String name = site.fileOf(context);
-        if (isRead(context) && path.equals(site.path())) {
+        if (Route.isRead(context.request()) && path.equals(site.path())) {
             // Relative, because a proxy may have removed the beginning of the path.
             context.response().setStatusCode(302).putHeader("Location", path.substring(path.lastIndexOf('/') + 1) + "/").end();
         } else if (name == null) {
@@ -122,18 +122,14 @@ public final class ConsoleHandler {
         }
     }
 
-    private static boolean isRead(RoutingContext context) {
-        HttpMethod method = context.request().method();
-        return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
-    }
-
     /**
      * The first step of {@link AdminLogin}. With the parameter {@code admin}, the page asks for that password even if the
      * application has a login of its own.
      */
     public void takeAdminCredentials(RoutingContext context, Site site) {
-        boolean lacksPassword = site.fileOf(context) != null && admin.hasPassword() && !admin.takeCredentials(context);
-        if (lacksPassword && "admin".equals(context.request().query())) {
+        String file = site.fileOf(context);
+        boolean lacksPassword = file != null && !authentication.takeAdminPassword(context, file.isEmpty());
+        if (lacksPassword && admin.hasPassword() && "admin".equals(context.request().query())) {
             explain(context, Problem.unauthorized(AdminLogin.CHALLENGE), "Log in as admin to open this page.");
         } else {
             context.next();

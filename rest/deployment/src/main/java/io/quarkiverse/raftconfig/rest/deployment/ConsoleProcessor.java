@@ -38,6 +38,8 @@ import io.quarkus.runtime.util.ClassPathUtils;
 import io.quarkus.vertx.http.deployment.HttpRootPathBuildItem;
 import io.quarkus.vertx.http.deployment.RouteBuildItem;
 import io.quarkus.vertx.http.runtime.RouteConstants;
+import io.vertx.core.Handler;
+import io.vertx.ext.web.RoutingContext;
 
 /** Adds the web console next to the HTTP API. */
 @BuildSteps(onlyIf = { RaftConfigEnabled.class, RestProcessor.IsEnabled.class })
@@ -91,14 +93,14 @@ public final class ConsoleProcessor {
         // Servlets accept any path too, and then Quarkus REST comes before the default route.
         int order = capabilities.isPresent(Capability.SERVLET) ? RouteConstants.ROUTE_ORDER_BEFORE_DEFAULT
                 : RouteConstants.ROUTE_ORDER_AFTER_DEFAULT;
-        routes.produce(root.routeBuilder().orderedRoute(path + "/*", order)
-                .handler(recorder.console(root.resolvePath(path), files, RestProcessor.isSecured(config, launchMode)))
-                .build());
-        if (RestProcessor.isSecured(config, launchMode)) {
+        boolean secured = RestProcessor.isSecured(config, launchMode);
+        Handler<RoutingContext> handler = recorder.console(root.resolvePath(path), files, secured);
+        routes.produce(root.routeBuilder().orderedRoute(path + "/*", order).handler(handler).build());
+        if (secured) {
             routes.produce(root.routeBuilder().orderedRoute(path + "/*", RestProcessor.BEFORE_AUTHENTICATION)
                     .handler(recorder.consoleAdminCredentials(root.resolvePath(path), files)).build());
-            routes.produce(root.routeBuilder().orderedRoute(path + "/*", RestProcessor.AFTER_AUTHENTICATION)
-                    .handler(recorder.adminIdentity()).build());
+            routes.produce(root.routeBuilder().orderedRoute(path + "/*", AdminLoginProcessor.BEFORE_ROUTES)
+                    .handler(recorder.onlyForAdmin(handler)).build());
             routes.produce(root.routeBuilder().orderedRoute(path + "/", RestProcessor.BEFORE_AUTHORIZATION)
                     .failureRoute().handler(recorder.consoleFailure()).build());
         }

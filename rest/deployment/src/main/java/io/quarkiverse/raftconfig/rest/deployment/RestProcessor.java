@@ -70,9 +70,8 @@ public final class RestProcessor {
     private static final String CSRF_FILTER = "io.quarkus.csrf.reactive.runtime.CsrfRequestResponseReactiveFilter";
     /** Otherwise a policy of the application could redirect programs to a login page. */
     static final int BEFORE_AUTHORIZATION = -SecurityHandlerPriorities.AUTHORIZATION - 1;
-    /** For the two steps of {@code AdminLogin}. */
+    /** For {@code AdminLogin}. */
     static final int BEFORE_AUTHENTICATION = -SecurityHandlerPriorities.AUTHENTICATION - 1;
-    static final int AFTER_AUTHENTICATION = BEFORE_AUTHORIZATION - 1;
 
     static final class IsEnabled implements BooleanSupplier {
         private final RaftConfigBuildTimeConfig config;
@@ -181,15 +180,11 @@ public final class RestProcessor {
         if (secured) {
             routes.produce(root.routeBuilder().orderedRoute(path + "/*", BEFORE_AUTHENTICATION)
                     .handler(recorder.adminCredentials()).build());
-            routes.produce(root.routeBuilder().orderedRoute(path + "/*", AFTER_AUTHENTICATION)
-                    .handler(recorder.adminIdentity()).build());
             routes.produce(root.routeBuilder().orderedRoute(path + "/*", BEFORE_AUTHORIZATION)
                     .handler(recorder.authentication()).build());
             routes.produce(root.routeBuilder().orderedRoute(path + "/*", BEFORE_AUTHORIZATION)
                     .failureRoute().handler(recorder.failureHandler()).build());
-            if (capabilities.isMissing(Capability.SECURITY)) {
-                recorder.warnIfClosed();
-            }
+            recorder.checkAdminPassword(capabilities.isPresent(Capability.SECURITY));
         }
         recorder.answerPeers();
         if (!isLocal(launchMode)) {

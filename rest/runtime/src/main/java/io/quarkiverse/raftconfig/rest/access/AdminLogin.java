@@ -10,6 +10,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkus.security.identity.SecurityIdentity;
 import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
@@ -19,7 +20,7 @@ import io.vertx.ext.web.RoutingContext;
  * because those apply to all routes of the application. Only requests to the API and the console take these steps:
  *
  * <pre>
- * {@link #takeCredentials} → the application's login finds none → {@link #identify} → the application's policies → the API
+ * {@link #takeCredentials} → {@link #identify} → the application's policies and filters → the API or the console
  * </pre>
  *
  * A request with any other credentials stays as it is, because the application may have a user of the same name.
@@ -40,7 +41,8 @@ public final class AdminLogin {
      * @param roles of administrators
      */
     public AdminLogin(@Nullable String password, Collection<String> roles) {
-        this.credentials = password == null ? null : (AdminIdentity.NAME + ":" + password).getBytes(UTF_8);
+        this.credentials = password == null || PasswordSettings.isUndecoded(password) ? null
+                : (AdminIdentity.NAME + ":" + password).getBytes(UTF_8);
         this.identity = new AdminIdentity(Set.copyOf(roles));
     }
 
@@ -49,10 +51,10 @@ public final class AdminLogin {
     }
 
     /**
-     * Returns whether the request has the password. If so, it removes all credentials from the request, because the
-     * application's login would reject the password, and might redirect a browser with an expired session.
+     * Returns whether the request has the password. If so, it removes all credentials from the request, so that the
+     * application sees neither the password nor the session of another user.
      */
-    public boolean takeCredentials(RoutingContext request) {
+    boolean takeCredentials(RoutingContext request) {
         // The time of this comparison depends only on the length of its first argument.
         if (credentials == null || !MessageDigest.isEqual(sent(request), credentials)) {
             return false;
@@ -62,11 +64,17 @@ public final class AdminLogin {
         return true;
     }
 
-    private static byte[] sent(RoutingContext request) {
+    /** Of any user. */
+    static boolean sendsPassword(RoutingContext request) {
         String header = request.request().getHeader(HttpHeaders.AUTHORIZATION);
-        if (header == null || !header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+        return header != null && header.regionMatches(true, 0, SCHEME, 0, SCHEME.length());
+    }
+
+    private static byte[] sent(RoutingContext request) {
+        if (!sendsPassword(request)) {
             return new byte[0];
         }
+        String header = request.request().getHeader(HttpHeaders.AUTHORIZATION);
         try {
             return Base64.getDecoder().decode(header.substring(SCHEME.length()).strip());
         } catch (IllegalArgumentException notBase64) {
@@ -74,9 +82,14 @@ public final class AdminLogin {
         }
     }
 
-    /** Gives the request the identity of {@code admin}, if {@link #takeCredentials} has accepted it. */
+    /** Null unless {@link #takeCredentials} has accepted the request. */
+    public static @Nullable SecurityIdentity identityOf(RoutingContext request) {
+        return request.get(KEY);
+    }
+
+    /** Shows the identity of {@code admin} to the policies and filters of an application with a security extension. */
     public static void identify(RoutingContext request) {
-        AdminIdentity accepted = request.remove(KEY);
+        SecurityIdentity accepted = identityOf(request);
         if (accepted != null) {
             QuarkusHttpUser.setIdentity(accepted, request);
         }

@@ -3,10 +3,13 @@ package io.quarkiverse.raftconfig.rest.access;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
+import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 
 import org.eclipse.microprofile.config.Config;
@@ -14,14 +17,18 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.rest.http.Problem;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkus.security.AuthenticationException;
 import io.quarkus.security.AuthenticationRedirectException;
+import io.quarkus.security.identity.SecurityIdentity;
 import io.quarkus.vertx.http.runtime.security.ChallengeData;
 import io.quarkus.vertx.http.runtime.security.HttpAuthenticator;
 import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.RoutingContext;
 
 /**
@@ -30,18 +37,67 @@ import io.vertx.ext.web.RoutingContext;
  */
 @Singleton
 public final class Authentication {
+    private static final String LOGGED = Authentication.class.getName() + ".logged";
+
     private final Roles roles;
     private final AdminLogin admin;
-    private final UnauthenticatedLog unauthenticated = new UnauthenticatedLog();
+    private final UnauthenticatedLog unauthenticated = new UnauthenticatedLog(
+            CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, Runnable::run));
 
     public Authentication(Roles roles, AdminLogin admin) {
         this.roles = roles;
         this.admin = admin;
     }
 
+    @PreDestroy
+    void stop() {
+        unauthenticated.endMinute();
+    }
+
     /** Whether nobody can log in. */
     public boolean isClosed(RoutingContext request) {
-        return !admin.hasPassword() && request.get(HttpAuthenticator.class.getName()) == null;
+        return !admin.hasPassword() && !hasSecurity(request);
+    }
+
+    private static boolean hasSecurity(RoutingContext request) {
+        return request.get(HttpAuthenticator.class.getName()) != null;
+    }
+
+    /**
+     * Returns whether the request has the password of {@code admin}. Another password is logged with the response, unless the
+     * application has accepted it. Only the response shows that, because the application's login may reject a request before
+     * it gets to us.
+     *
+     * @param isPage whether this is the page of the console, which may be served in spite of a wrong password
+     */
+    public boolean takeAdminPassword(RoutingContext request, boolean isPage) {
+        if (admin.takeCredentials(request)) {
+            return true;
+        }
+        if (AdminLogin.sendsPassword(request)) {
+            request.addHeadersEndHandler(ending -> {
+                int status = request.response().getStatusCode();
+                boolean isServed = status < 300 || status == 304;
+                if (!hasUser(request) && (isPage || !isServed)) {
+                    logOnce(request);
+                }
+            });
+        }
+        return false;
+    }
+
+    private static boolean hasUser(RoutingContext request) {
+        return request.user() instanceof QuarkusHttpUser user && !user.getSecurityIdentity().isAnonymous();
+    }
+
+    private void logOnce(RoutingContext context) {
+        if (context.get(LOGGED) == null) {
+            context.put(LOGGED, true);
+            HttpServerRequest request = context.request();
+            SocketAddress address = request.remoteAddress();
+            unauthenticated.log(address == null ? "" : address.hostAddress(),
+                    request.method() + " " + RequestChecks.printable(request.path()));
+        }
     }
 
     /** For an API without security: a caller with all rights, and a name if Quarkus has authenticated the request. */
@@ -62,7 +118,10 @@ public final class Authentication {
         request.put(QuarkusHttpUser.AUTH_FAILURE_HANDLER, (BiConsumer<RoutingContext, Throwable>) (context, failure) -> {
         });
         Context context = request.vertx().getOrCreateContext();
-        QuarkusHttpUser.getSecurityIdentity(request, null).subscribe().with(identity -> on(context, () -> {
+        Uni<SecurityIdentity> login = hasSecurity(request) || AdminLogin.identityOf(request) == null
+                ? QuarkusHttpUser.getSecurityIdentity(request, null)
+                : Uni.createFrom().item(AdminLogin.identityOf(request));
+        login.subscribe().with(identity -> on(context, () -> {
             if (identity == null || identity.isAnonymous()) {
                 challenge(request, redirects, context, rejected);
             } else {
@@ -105,7 +164,7 @@ public final class Authentication {
      */
     public void beforeRejection(RoutingContext request, Problem problem) {
         if (problem.is(401)) {
-            unauthenticated.log(request.request());
+            logOnce(request);
             offerLogin(problem);
         }
         request.response().headers().remove("Location");

@@ -2,37 +2,35 @@ package io.quarkiverse.raftconfig.rest.access;
 
 import static io.quarkiverse.raftconfig.messages.RaftConfigLog.AUDIT;
 
-import java.util.concurrent.TimeUnit;
-
-import io.quarkiverse.raftconfig.rest.http.RequestChecks;
-import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.SocketAddress;
+import java.util.concurrent.Executor;
 
 /**
- * Writes requests without valid credentials to the audit log: the first ten of each minute, and then only their number.
- * Otherwise anyone who can reach the port could fill the disk.
+ * Writes requests without valid credentials to the audit log: the first ten of a minute, and at its end the number of the
+ * others. Otherwise anyone who can reach the port could fill the disk.
  */
 final class UnauthenticatedLog {
     private static final int LINES_MAX = 10;
-    private static final long SPAN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private long beganNanos = System.nanoTime();
+    private final Executor afterAMinute;
     private long rejected;
 
-    synchronized void log(HttpServerRequest request) {
-        long nowNanos = System.nanoTime();
-        if (nowNanos - beganNanos >= SPAN_NANOS) {
-            if (rejected > LINES_MAX) {
-                AUDIT.moreUnauthenticated(rejected - LINES_MAX);
-            }
-            beganNanos = nowNanos;
-            rejected = 0;
+    UnauthenticatedLog(Executor afterAMinute) {
+        this.afterAMinute = afterAMinute;
+    }
+
+    synchronized void log(String address, String request) {
+        if (rejected++ == 0) {
+            afterAMinute.execute(this::endMinute);
         }
-        rejected++;
         if (rejected <= LINES_MAX) {
-            SocketAddress address = request.remoteAddress();
-            AUDIT.unauthenticated(address == null ? "" : address.hostAddress(),
-                    request.method() + " " + RequestChecks.printable(request.path()));
+            AUDIT.unauthenticated(address, request);
         }
+    }
+
+    synchronized void endMinute() {
+        if (rejected > LINES_MAX) {
+            AUDIT.moreUnauthenticated(rejected - LINES_MAX);
+        }
+        rejected = 0;
     }
 }

@@ -10,6 +10,8 @@ import io.quarkiverse.raftconfig.rest.ApiResource;
 import io.quarkiverse.raftconfig.rest.ConsoleHandler;
 import io.quarkiverse.raftconfig.rest.RequestFilter;
 import io.quarkiverse.raftconfig.rest.access.AdminLogin;
+import io.quarkiverse.raftconfig.rest.access.Authentication;
+import io.quarkiverse.raftconfig.rest.access.PasswordSettings;
 import io.quarkiverse.raftconfig.rest.cluster.ExtensionVersion;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
 import io.quarkus.arc.Arc;
@@ -36,7 +38,7 @@ public class RestRecorder {
     /** The handler for the API that runs before the login of the application. */
     public Handler<RoutingContext> adminCredentials() {
         return context -> {
-            Arc.container().instance(AdminLogin.class).get().takeCredentials(context);
+            Arc.container().instance(Authentication.class).get().takeAdminPassword(context, false);
             context.next();
         };
     }
@@ -52,6 +54,17 @@ public class RestRecorder {
         return context -> {
             AdminLogin.identify(context);
             context.next();
+        };
+    }
+
+    /** Lets requests with the password of {@code admin} skip to {@code handler}. */
+    public Handler<RoutingContext> onlyForAdmin(Handler<RoutingContext> handler) {
+        return context -> {
+            if (AdminLogin.identityOf(context) == null) {
+                context.next();
+            } else {
+                handler.handle(context);
+            }
         };
     }
 
@@ -104,9 +117,20 @@ public class RestRecorder {
         }
     }
 
-    /** Called if the API needs a login, and the application has none of its own. */
-    public void warnIfClosed() {
-        if (RaftConfigHolder.isRunning() && RaftConfigHolder.adminPassword().isEmpty()) {
+    /**
+     * Called if the API needs a login.
+     *
+     * @param hasSecurity whether the application has a security extension. It may still have no login
+     */
+    public void checkAdminPassword(boolean hasSecurity) {
+        if (!RaftConfigHolder.isRunning()) {
+            return;
+        }
+        if (RaftConfigHolder.adminPassword().isPresent()) {
+            PasswordSettings.check(ConfigProvider.getConfig(), PasswordSettings.OF_ADMIN);
+        } else if (hasSecurity) {
+            RaftConfigLog.LOG.apiWithoutAdmin();
+        } else {
             RaftConfigLog.LOG.apiWithoutLogin();
         }
     }

@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
+import io.quarkiverse.raftconfig.it.PathSpellings;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
@@ -59,6 +61,32 @@ class StoreLoginIT {
             browser(store).auth().preemptive().basic("admin", "Xy$42").get(CONSOLE).then().statusCode(200);
             assertThat(store.log()).content().contains(USERS + "admin is not read as", USERS + "olga is not read as")
                     .doesNotContain(USERS + "sam", "Xy$");
+        }
+    }
+
+    @Test
+    void passwordsThatJavaCouldNotDecodeOpenNothing() {
+        try (Replica store = store()) {
+            store.writeFile("config/application.properties",
+                    USERS + "olga=\\uFFFD\\uFFFD\nquarkus.raft-config.admin-password=\\uFFFD\\uFFFD");
+            start(store);
+
+            for (String user : List.of("admin", "olga")) {
+                String login = Base64.getEncoder().encodeToString((user + ":\uFFFD\uFFFD").getBytes(StandardCharsets.UTF_8));
+                browser(store).header("Authorization", "Basic " + login).get(CONSOLE).then().statusCode(401);
+            }
+            assertThat(store.log()).content().containsOnlyOnce("Nobody can log in with " + USERS + "olga")
+                    .containsOnlyOnce("Nobody can log in with quarkus.raft-config.admin-password");
+        }
+    }
+
+    @Test
+    void noSpellingOfAPathGetsPastTheLogin() throws IOException {
+        try (Replica store = store()) {
+            store.set("QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD", "of-admin");
+            start(store);
+
+            assertThat(PathSpellings.notRejected(store.httpPort(), CONSOLE + "v1")).isEmpty();
         }
     }
 

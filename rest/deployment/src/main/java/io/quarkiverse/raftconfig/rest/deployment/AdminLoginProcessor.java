@@ -1,0 +1,114 @@
+package io.quarkiverse.raftconfig.rest.deployment;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+import org.jboss.jandex.AnnotationTransformation;
+import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.DotName;
+import org.jboss.jandex.MethodInfo;
+import org.jboss.resteasy.reactive.server.model.FixedHandlerChainCustomizer;
+import org.jboss.resteasy.reactive.server.model.HandlerChainCustomizer;
+import org.jboss.resteasy.reactive.server.processor.scanning.MethodScanner;
+
+import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
+import io.quarkiverse.raftconfig.rest.ApiResource;
+import io.quarkiverse.raftconfig.rest.runtime.AdminBarrier;
+import io.quarkiverse.raftconfig.rest.runtime.AdminLoginExemption;
+import io.quarkiverse.raftconfig.rest.runtime.RestRecorder;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
+import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
+import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
+import io.quarkus.arc.deployment.ArcConfig;
+import io.quarkus.builder.item.SimpleBuildItem;
+import io.quarkus.deployment.Capabilities;
+import io.quarkus.deployment.Capability;
+import io.quarkus.deployment.annotations.BuildProducer;
+import io.quarkus.deployment.annotations.BuildStep;
+import io.quarkus.deployment.annotations.BuildSteps;
+import io.quarkus.deployment.annotations.ExecutionTime;
+import io.quarkus.deployment.annotations.Record;
+import io.quarkus.deployment.builditem.LaunchModeBuildItem;
+import io.quarkus.resteasy.reactive.server.deployment.RequestContextFactoryBuildItem;
+import io.quarkus.resteasy.reactive.server.deployment.ResteasyReactiveDeploymentBuildItem;
+import io.quarkus.resteasy.reactive.server.deployment.ResteasyReactiveDeploymentInfoBuildItem;
+import io.quarkus.resteasy.reactive.server.runtime.ResteasyReactiveRecorder;
+import io.quarkus.resteasy.reactive.server.spi.MethodScannerBuildItem;
+import io.quarkus.vertx.http.deployment.FilterBuildItem;
+import io.quarkus.vertx.http.deployment.HttpRootPathBuildItem;
+import io.quarkus.vertx.http.deployment.RouteBuildItem;
+import io.quarkus.vertx.http.runtime.security.HttpAuthenticator;
+
+/**
+ * Leads a request with the password of {@code admin} through an application that has a security extension: past its login,
+ * through its policies and filters, and past its routes (docs/design/http-api.md). Without that extension, Quarkus never learns
+ * of this user.
+ */
+@BuildSteps(onlyIf = { RaftConfigEnabled.class, RestProcessor.IsEnabled.class })
+public final class AdminLoginProcessor {
+    /** Filters have a negative order, and routes don't. Among handlers of the same order, Quarkus adds filters last. */
+    static final int BEFORE_ROUTES = -1;
+    private static final int AFTER_AUTHENTICATION = RestProcessor.BEFORE_AUTHORIZATION - 1;
+
+    /** The API needs a login, and the application has a security extension. */
+    public static final class BesideSecurity extends SimpleBuildItem {
+    }
+
+    @BuildStep
+    void besideSecurity(RaftConfigBuildTimeConfig config, LaunchModeBuildItem launchMode, Capabilities capabilities,
+            BuildProducer<BesideSecurity> security) {
+        if (RestProcessor.isSecured(config, launchMode) && capabilities.isPresent(Capability.SECURITY)) {
+            security.produce(new BesideSecurity());
+        }
+    }
+
+    /** The class is final, so ArC can intercept it only if it may transform it. */
+    @BuildStep
+    void skipLogin(Optional<BesideSecurity> security, ArcConfig arc, BuildProducer<AdditionalBeanBuildItem> beans,
+            BuildProducer<AnnotationsTransformerBuildItem> transformers) {
+        if (security.isPresent() && arc.transformUnproxyableClasses()) {
+            beans.produce(new AdditionalBeanBuildItem(AdminLoginExemption.class, AdminLoginExemption.Exempt.class));
+            transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
+                    .whenMethod(HttpAuthenticator.class, "attemptAuthentication")
+                    .transform(it -> it.add(AdminLoginExemption.Exempt.class))));
+        }
+    }
+
+    /** @param servlet present if Quarkus REST runs in a servlet. Then it has no handler to which a request could skip */
+    @BuildStep
+    @Record(ExecutionTime.RUNTIME_INIT)
+    void skipRoutes(Optional<BesideSecurity> security, Optional<RequestContextFactoryBuildItem> servlet,
+            RaftConfigBuildTimeConfig config, HttpRootPathBuildItem root, ResteasyReactiveDeploymentInfoBuildItem info,
+            ResteasyReactiveDeploymentBuildItem deployment, ResteasyReactiveRecorder rest, RestRecorder recorder,
+            BuildProducer<RouteBuildItem> routes, BuildProducer<FilterBuildItem> filters) {
+        if (security.isEmpty()) {
+            return;
+        }
+        String api = RestProcessor.served(config, info);
+        String apiAndConsole = api.substring(0, api.lastIndexOf('/') + 1) + "*";
+        routes.produce(root.routeBuilder().orderedRoute(apiAndConsole, AFTER_AUTHENTICATION)
+                .handler(recorder.adminIdentity()).build());
+        if (servlet.isEmpty()) {
+            routes.produce(root.routeBuilder().orderedRoute(api + "/*", BEFORE_ROUTES)
+                    .handler(recorder.onlyForAdmin(rest.handler(rest.restInitialHandler(deployment.getDeployment()))))
+                    .build());
+            filters.produce(new FilterBuildItem(new AdminBarrier(), -BEFORE_ROUTES));
+        }
+    }
+
+    @BuildStep
+    void barResources(Optional<BesideSecurity> security, BuildProducer<MethodScannerBuildItem> scanners) {
+        if (security.isPresent()) {
+            scanners.produce(new MethodScannerBuildItem(new ResourceBarrier()));
+        }
+    }
+
+    private static final class ResourceBarrier implements MethodScanner {
+        @Override
+        public List<HandlerChainCustomizer> scan(MethodInfo method, ClassInfo resource, Map<String, Object> context) {
+            return resource.name().equals(DotName.createSimple(ApiResource.class)) ? List.of()
+                    : List.of(new FixedHandlerChainCustomizer(new AdminBarrier(), HandlerChainCustomizer.Phase.AFTER_MATCH));
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.quarkiverse.raftconfig.rest.access;
+
+import static io.quarkiverse.raftconfig.rest.access.AdminPassword.API;
+import static io.quarkiverse.raftconfig.rest.access.AdminPassword.PAGE;
+import static io.restassured.RestAssured.given;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.equalTo;
+
+import java.util.List;
+import java.util.Map;
+
+import jakarta.inject.Inject;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import io.quarkus.test.QuarkusUnitTest;
+import io.restassured.specification.RequestSpecification;
+
+/** The password of {@code admin} in {@link TenantService}, where a policy asks for a login on all paths. */
+abstract class AdminBesideTenants {
+    @Inject
+    TenantService service;
+
+    static QuarkusUnitTest application() {
+        return Logins.required(new QuarkusUnitTest(), Map.of("ann", "user"))
+                .withApplicationRoot(jar -> jar.addClasses(Logins.class, AdminPassword.class, AdminBesideTenants.class,
+                        TenantService.class))
+                .overrideConfigKey("quarkus.http.auth.permission.all.paths", "/*")
+                .overrideConfigKey("quarkus.http.auth.permission.all.policy", "authenticated")
+                .overrideConfigKey("quarkus.http.auth.permission.members.paths", API + "members")
+                .overrideConfigKey("quarkus.http.auth.permission.members.policy", "deny")
+                .overrideRuntimeConfigKey(AdminPassword.SETTING, AdminPassword.VALUE);
+    }
+
+    @BeforeEach
+    void forget() {
+        service.served.clear();
+    }
+
+    @Test
+    void opensTheApiAndTheConsoleAlthoughTheLoginOfTheServiceFails() {
+        AdminPassword.opensTheApiAndTheConsole();
+        AdminPassword.othersOpenNothing();
+    }
+
+    @Test
+    void opensNoRouteOfTheServiceThatHasThePathOfOurs() {
+        admin().get(PAGE).then().statusCode(200).contentType("text/html");
+        admin().get(PAGE + "console.js").then().statusCode(200).contentType(containsString("javascript"));
+        admin().get(API + "status").then().statusCode(200).contentType("application/json");
+        admin().post(API + "snapshots").then().contentType(containsString("json"));
+        admin().get(API + "applications").then().statusCode(200).contentType("application/json");
+
+        assertThat(service.served).isEmpty();
+    }
+
+    @Test
+    void opensNoRouteToWhichTheServiceForwardsTheRequest() {
+        for (String target : List.of("/acme/", "/acme/v1/applications", "/orders")) {
+            for (String how : List.of("Reroute", "Rewrite")) {
+                assertThat(admin().header(how, target).get(API + "properties").statusCode()).as(how + " " + target)
+                        .isIn(401, 404);
+            }
+        }
+
+        assertThat(service.served).isEmpty();
+    }
+
+    @Test
+    void theFiltersAndPoliciesOfTheServiceStillApply() {
+        admin().header("Blocked", "").get(API + "properties").then().statusCode(451);
+        admin().header("Blocked", "").get(PAGE).then().statusCode(451);
+        admin().get(API + "members").then().statusCode(403);
+    }
+
+    @Test
+    void anOperationRejectsARequestThatTheServiceHasForwardedPastTheLogin() {
+        given().header("User", "ann").header("Rewrite", API + "caller").get("/other").then().statusCode(404);
+    }
+
+    @Test
+    void theRoutesOfTheServiceAnswerAsBefore() {
+        for (String path : List.of("/acme/", "/acme/v1/status", "/acme/v1/applications", "/orders")) {
+            given().header("User", "ann").get(path).then().statusCode(200).body(equalTo("of the service"));
+            given().get(path).then().statusCode(401);
+            admin().get(path).then().statusCode(401);
+        }
+        given().header("User", "ann").get(PAGE).then().statusCode(200).body(equalTo("of the service"));
+    }
+
+    private static RequestSpecification admin() {
+        return AdminPassword.as("admin", AdminPassword.VALUE);
+    }
+}
