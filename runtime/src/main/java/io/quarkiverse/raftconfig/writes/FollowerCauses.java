@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.properties.state.Rollback;
 import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.writes.kinds.UndoByTransaction;
 
 /**
  * Decides on a member which cause the write of a follower gets. A follower may be faulty or compromised, so the member accepts
@@ -46,7 +47,10 @@ final class FollowerCauses {
                     case UNDO -> named.details().size() == 1 && restore(changes, revision - 1, state);
                     default -> false;
                 };
-        return isAccepted ? named : Cause.CHANGE;
+        if (!isAccepted) {
+            return Cause.CHANGE;
+        }
+        return named.kind() == Cause.Kind.UNDO ? UndoByTransaction.ofFollower(named, (Transaction) write) : named;
     }
 
     /** Whether each property gets the value that it had at {@code revision}, or after the end that was planned then. */

@@ -28,6 +28,9 @@ public record Cause(Kind kind, Map<Detail, String> details, @Nullable Cause of) 
     /** Release 3a6412a8 knows this many details, and rejects a cause with any other. */
     public static final int FIRST_DETAILS = 9;
 
+    /** The {@link Detail#REASON} of a guessed undo. A detail of its own would need a feature level. */
+    private static final String GUESSED = "sent as a transaction";
+
     public enum Kind {
         /** Any write that has no other kind. */
         CHANGE,
@@ -62,7 +65,7 @@ public record Cause(Kind kind, Map<Detail, String> details, @Nullable Cause of) 
         APPLICATION,
         /** The author of a proposal that was approved, rejected or withdrawn. */
         PROPOSER,
-        /** Why a proposal was rejected or withdrawn, or why a plan was dropped. */
+        /** Why a proposal was rejected or withdrawn, or why a plan was dropped. See also {@link Cause#guessed}. */
         REASON,
         /** The names that {@code secret=false} has made readable, one in each line. They may belong to several applications. */
         REVEALED,
@@ -116,6 +119,27 @@ public record Cause(Kind kind, Map<Detail, String> details, @Nullable Cause of) 
     public Set<String> revealed() {
         String names = details.get(Detail.REVEALED);
         return names == null ? Set.of() : names.lines().collect(Collectors.toSet());
+    }
+
+    /** The same undo, if its caller has only written the earlier values, and has not said that it takes anything back. */
+    public Cause guessed() {
+        return with(Detail.REASON, GUESSED);
+    }
+
+    /** Whether somebody has asked for an undo or a rollback, and so may have found the replaced values harmful. */
+    public boolean takesBackOnPurpose() {
+        return kind == Kind.ROLLBACK || (kind == Kind.UNDO && !details.containsKey(Detail.REASON));
+    }
+
+    /** For clients, a {@link #guessed} undo is like any other. */
+    Cause withoutGuess() {
+        if (of == null && kind != Kind.UNDO) {
+            return this;
+        }
+        Map<Detail, String> shown = new EnumMap<>(Detail.class);
+        shown.putAll(details);
+        shown.remove(Detail.REASON, GUESSED);
+        return new Cause(kind, shown, of == null ? null : of.withoutGuess());
     }
 
     /** The cause of the revision that proposes this operation. */

@@ -248,7 +248,7 @@ public sealed class ClientVisibleState permits DecryptedState {
 
     private Cause causeOf(Revision whole) {
         Cause cause = stored.causes.find(whole.revision());
-        return cause != null ? cause
+        return cause != null ? cause.withoutGuess()
                 : CommentCauses.of(whole, stored.history().loggedAtMillis(whole.revision()), proposalMadeBy(whole),
                         endedBy(whole).stream().findFirst().orElse(null));
     }

@@ -8,10 +8,12 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
@@ -48,8 +50,27 @@ public final class UndoByTransaction extends ListedChangesWrite {
                 || sent.changes().stream().anyMatch(it -> it.value() != null && context.secrets(write).isSecret(it.name()))) {
             return write.as(ChangeWrite.KIND).intending(Cause.CHANGE);
         }
+        Cause undo = Cause.of(Cause.Kind.UNDO).with(Cause.Detail.REVISION, undone.revision());
+        // Members reject further details from a follower.
         return write.as(sent.compares().isEmpty() ? ChangeWrite.KIND : KIND)
-                .intending(Cause.of(Cause.Kind.UNDO).with(Cause.Detail.REVISION, undone.revision()));
+                .intending(context.node().isFollower() ? undo : guessedUnlessNamed(undo, sent));
+    }
+
+    /**
+     * The cause that a member stores for the {@code undo} of a follower, which does not say whether it has guessed. But only
+     * an {@link UndoWrite} sends the same conditions twice: as compares, and with its changes.
+     */
+    public static Cause ofFollower(Cause undo, Transaction sent) {
+        Set<Compare> ofChanges = sent.changes().stream()
+                .filter(it -> RecordKind.isProperty(it.name()) && !it.expectation().equals(Expectation.none()))
+                .map(it -> new Compare(it.name(), it.expectation())).collect(Collectors.toSet());
+        boolean onlyExpectsRevision = ofChanges.isEmpty() && sent.expectedRevision() != Transaction.ANY_REVISION;
+        return onlyExpectsRevision || !ofChanges.equals(Set.copyOf(sent.compares())) ? guessedUnlessNamed(undo, sent) : undo;
+    }
+
+    /** The command {@code undo} of earlier versions states its intent only in the comment. */
+    private static Cause guessedUnlessNamed(Cause undo, Transaction sent) {
+        return UndoWrite.defaultComment(undo.number(Cause.Detail.REVISION)).equals(sent.comment()) ? undo : undo.guessed();
     }
 
     /** Whether it changes properties now, and only if they are still as in {@code context}. */

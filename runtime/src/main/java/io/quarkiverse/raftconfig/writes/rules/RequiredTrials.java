@@ -94,7 +94,7 @@ public record RequiredTrials(WriteValidator validator) {
     }
 
     /**
-     * Whether the property has this value, or had it before the last change. A value that an undo or a rollback has taken back
+     * Whether the property has this value, or had it before the last change. A value that somebody has taken back on purpose
      * does not count, because it may have done harm. The values of secrets are not compared.
      */
     private boolean isKnown(Change change, Write write, ClientVisibleState state) {
@@ -104,8 +104,7 @@ public record RequiredTrials(WriteValidator validator) {
             return true;
         }
         Revision last = state.historyOf(change.name()).stream().findFirst().orElse(null);
-        Cause.Kind kind = last == null ? null : state.operationOf(last).kind();
-        if (kind == Cause.Kind.UNDO || kind == Cause.Kind.ROLLBACK) {
+        if (last != null && state.operationOf(last).takesBackOnPurpose()) {
             return false;
         }
         boolean undoesLastChange = write.intent().kind() == Cause.Kind.UNDO

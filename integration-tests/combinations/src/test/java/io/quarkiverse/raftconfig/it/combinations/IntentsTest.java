@@ -3,13 +3,22 @@ package io.quarkiverse.raftconfig.it.combinations;
 import static io.quarkiverse.raftconfig.it.combinations.Exchange.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import io.quarkiverse.raftconfig.Changes;
+import io.quarkiverse.raftconfig.Comparison;
+import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.ReactiveConfigStore;
+import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
+import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 
 /** A write does what its caller says that it means. */
 class IntentsTest {
@@ -53,6 +62,61 @@ class IntentsTest {
         assertThat(answerTo(put("shop.limit", 666))).contains("trial-required");
         assertThat(answerTo(transaction("shop.limit", back, "666"))).contains("trial-required");
         assertThat(answerTo(undo(back))).contains("trial-required");
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "false, false", "false, true", "true, false", "true, true" })
+    void aValueThatCodeHasSwitchedBackNeedsNoTrial(boolean isOnFollower, boolean expectsStore) {
+        // given code that has switched a property forth and back
+        installation = new Installation(Safeguard.TRIED);
+        ReactiveConfigStore store = nodeFor(isOnFollower).store();
+        long last = installation.get(store.put("shop.sign", "open")).revision();
+        for (String value : List.of("closed", "open")) {
+            Changes change = Changes.none().put("shop.sign", value);
+            Expectation unchanged = Expectation.revision(last);
+            last = installation.get(expectsStore ? store.apply(change, WriteOptions.DEFAULTS.withExpectation(unchanged))
+                    : store.transact(Comparison.when("shop.sign", unchanged).then(change))).revision();
+        }
+
+        // then the history shows an undo, but only a new value needs a trial
+        assertThat(send(Exchange.get("revisions/" + last)).get("cause"))
+                .hasToString("{\"kind\":\"undo\",\"revision\":" + (last - 1) + "}");
+        assertThat(answerTo(put("shop.sign", "sold"))).contains("trial-required");
+        assertThat(answerTo(put("shop.sign", "closed"))).startsWith("200");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = { false, true })
+    void aScriptSwitchesAValueBackAndForthWithoutATrial(boolean isOnFollower) {
+        installation = new Installation(Safeguard.TRIED);
+        send(put("shop.sign", "open").inEmergency());
+        long last = revisionOf(put("shop.sign", "closed").inEmergency());
+        WiredNode node = nodeFor(isOnFollower);
+
+        for (String value : List.of("open", "closed", "open")) {
+            last = installation.json(node, transaction("shop.sign", last, value)).get("revision").longValue();
+        }
+
+        assertThat(causeOf(last)).isEqualTo("undo");
+        assertThat(answerTo(undo(last))).startsWith("201");
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "false, false", "false, true", "true, false", "true, true" })
+    void theUndoOfAPersonTakesAValueBackWhateverItsWay(boolean isOnFollower, boolean isOfEarlierCommand) {
+        // given
+        installation = new Installation(Safeguard.TRIED);
+        send(put("shop.limit", 1).inEmergency());
+        long harmful = revisionOf(put("shop.limit", 666).inEmergency());
+        WiredNode node = nodeFor(isOnFollower);
+
+        // when
+        installation.json(node,
+                isOfEarlierCommand ? transaction("shop.limit", harmful, "1").query("comment", "Undo of revision " + harmful)
+                        : posting("undos", "{'revision': " + harmful + ", 'comment': 'Too high'}"));
+
+        // then
+        assertThat(installation.send(node, put("shop.limit", 666)).toString()).contains("trial-required");
     }
 
     @Test
@@ -137,6 +201,10 @@ class IntentsTest {
                 .startsWith("409").contains("bank.name").doesNotContain("bank.fee");
         assertThat(answerTo(importing("bank.fee=2\nbank.name=Loans").header("Prefer", "exported=" + exported)))
                 .startsWith("200");
+    }
+
+    private WiredNode nodeFor(boolean isOnFollower) {
+        return isOnFollower ? installation.startShopFollower() : installation.member();
     }
 
     /** As {@code raft-config import} sends it. */
