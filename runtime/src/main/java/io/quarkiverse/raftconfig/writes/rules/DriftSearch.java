@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
@@ -42,7 +43,7 @@ public final class DriftSearch {
     /** How many properties of the last import {@link #base} lacks. */
     private final long lost;
     private final Map<String, PlannedChange> plans = new HashMap<>();
-    private final Map<String, Revision> lastChanges = new HashMap<>();
+    private final Map<String, Revision> lastRemovals = new HashMap<>();
     /** The names that other sources have written since {@link #base}, with the value that they had there. */
     private final Set<String> takenOver = new HashSet<>();
 
@@ -53,7 +54,7 @@ public final class DriftSearch {
         this.base = state.permanentAt(last == null ? state.revision() : Math.max(last.revision(), state.oldestRevision() - 1));
         this.lost = last == null ? 0 : last.count() - marks.markedIn(base).count();
         state.plans().forEach(it -> plans.put(it.name(), it));
-        marks.history().forEach(made -> made.changes().forEach(it -> lastChanges.putIfAbsent(it.name(), made)));
+        findLastRemovals();
         marks.history().takeWhile(made -> made.revision() > base.revision())
                 .filter(made -> marks.source.isMarkOfOther(state.operationOf(made)))
                 .flatMap(made -> made.changes().stream()).forEach(change -> {
@@ -62,6 +63,23 @@ public final class DriftSearch {
                         takenOver.add(change.name());
                     }
                 });
+    }
+
+    /**
+     * The end of a temporary value only returns to what was before, so it removes nothing that an import has seen. The
+     * exception
+     * is a property of {@link #base} that a rollback has made temporary.
+     */
+    private void findLastRemovals() {
+        Map<String, Revision> ends = new HashMap<>();
+        marks.history().forEach(made -> {
+            List<String> names = made.changes().stream().filter(it -> it.after() == null).map(PropertyChange::name).toList();
+            boolean isEnd = !names.isEmpty() && marks.state.causeOf(made.revision()).kind() == Cause.Kind.PLAN_END;
+            names.forEach(name -> (isEnd ? ends : lastRemovals).putIfAbsent(name, made));
+        });
+        ends.keySet().retainAll(base.properties().keySet());
+        ends.forEach((name, end) -> lastRemovals.merge(name, end,
+                (removal, same) -> removal.revision() > base.revision() ? removal : end));
     }
 
     static void check(Write write, WriteContext context) {
@@ -141,7 +159,7 @@ public final class DriftSearch {
         // Earlier removals count at the first import, and if the last one has kept some. In all other cases it has accepted them.
         boolean hasEarlierRemovals = marks.last == null || lost > 0;
         for (String name : absent) {
-            Revision removal = lastChanges.get(name);
+            Revision removal = lastRemovals.get(name);
             boolean isSinceBase = base.get(name).isPresent();
             if (removal != null && !marks.source.hasMarked(marks.state.operationOf(removal))
                     && (isSinceBase || hasEarlierRemovals)) {
@@ -153,7 +171,7 @@ public final class DriftSearch {
             }
         }
         if (unexplained > 0 && !marks.state.reaches(0)) {
-            absent.stream().filter(it -> !lastChanges.containsKey(it))
+            absent.stream().filter(it -> !lastRemovals.containsKey(it))
                     .forEach(it -> found.add(new ImportDrift(it, ImportDrift.Kind.UNKNOWN, null)));
         }
         return found;

@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.Comparison;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 
@@ -184,6 +185,40 @@ class IntentsTest {
         assertThat(send(adding("bank.fee=1\nbank.name=Test")).get("drift").findValuesAsText("kind")).containsExactly("REMOVED");
     }
 
+    @ParameterizedTest
+    @CsvSource({ "NEWEST, true", "NEWEST, false", "BEFORE_MARKS, true" })
+    void theEndOfATemporaryValueIsNoRemoval(Level level, boolean onlyAdds) {
+        installation = new Installation(Safeguard.DIRECT, level);
+        setForAMinute("%orders.bank.fee");
+
+        JsonNode done = send(onlyAdds ? adding("bank.fee=1") : importing("bank.fee=1"));
+
+        assertThat(done.get("changes").findValuesAsText("value")).containsExactly("1");
+        assertThat(done.get("drift")).isEmpty();
+    }
+
+    @Test
+    void aTemporaryValueDoesNotHideAnEarlierRemoval() {
+        send(adding("bank.fee=1\nbank.name=Test"));
+        long removal = revisionOf(new Exchange("DELETE", "properties/%orders.bank.fee"));
+        setForAMinute("%orders.bank.fee");
+
+        JsonNode done = send(adding("bank.fee=1\nbank.name=Test"));
+
+        assertThat(done.get("changes")).isEmpty();
+        assertThat(done.get("drift").findValuesAsText("revision")).containsExactly(String.valueOf(removal));
+    }
+
+    @Test
+    void theEndOfAValueThatARollbackHasMadeTemporaryIsDrift() {
+        long temporary = revisionOf(put("%orders.bank.fee", 5).query("until", "1m"));
+        send(importing("bank.fee=1").query("drift", "overwrite"));
+        send(posting("rollbacks", "{'toRevision': " + temporary + "}"));
+        installation.time().passMillis(70_000);
+
+        assertThat(answerTo(importing("bank.fee=1"))).startsWith("409").contains("REMOVED");
+    }
+
     @Test
     void anImportDoesNotAdviseToWriteAPasswordIntoTheFile() {
         JsonNode done = send(adding("bank.password=${BANK_PASSWORD}\nbank.fee=1"));
@@ -205,6 +240,13 @@ class IntentsTest {
 
     private WiredNode nodeFor(boolean isOnFollower) {
         return isOnFollower ? installation.startShopFollower() : installation.member();
+    }
+
+    /** Returns when the value has ended. */
+    private void setForAMinute(String name) {
+        send(put(name, 5).query("until", "1m"));
+        installation.time().passMillis(70_000);
+        assertThat(answerTo(Exchange.get("properties/" + name))).startsWith("404");
     }
 
     /** As {@code raft-config import} sends it. */
