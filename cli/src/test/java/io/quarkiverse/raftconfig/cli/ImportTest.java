@@ -155,4 +155,17 @@ class ImportTest {
         assertThat(user.run("apply", "-", "--app", "orders", "--skip", "refused", "--dry-run").success())
                 .endsWith("Left out:\n! b is fixed\n");
     }
+
+    @Test
+    void anApprovalDoesNotShowAValueThatOnlyRecordsTheSourceAsAChange() {
+        String same = "'changes':[{'name':'a','type':'UPDATE','old':'1','value':'1'}],'confirmed':['a']";
+        store.at("/proposals", json("{'proposals':[{'revision':7," + same + "}]}"));
+        store.answer(json("{'revision':8," + same + "}"));
+        user.input = "y\n";
+
+        User.Run run = user.run("approve", "7");
+
+        assertThat(run.err()).contains("= a (same value, written again to record the source)").doesNotContain("~ a");
+        assertThat(run.success()).startsWith("Revision 8: no changes.");
+    }
 }

@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.cli.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 import io.quarkiverse.raftconfig.cli.client.Json;
 
@@ -11,7 +13,10 @@ public final class ProposalReport {
     }
 
     public static List<String> of(Json proposal) {
-        List<String> lines = new ArrayList<>(ChangeLines.ofRevision("Proposal", proposal));
+        Set<String> confirmed = new TreeSet<>(proposal.texts("confirmed"));
+        List<Json> changes = proposal.list("changes").stream().filter(it -> !confirmed.contains(it.text("name"))).toList();
+        List<String> lines = new ArrayList<>(ChangeLines.ofRevision("Proposal", proposal.with("changes", changes)));
+        confirmed.forEach(it -> lines.add("= " + it + " (same value, written again to record the source)"));
         add(lines, "It retires the application ", proposal.at("retires"));
         add(lines, "It is tried first, for ", proposal.at("trial"));
         addTime(lines, "It begins ", proposal.at("begins"));

@@ -220,6 +220,26 @@ class IntentsTest {
     }
 
     @Test
+    void aProposalAndItsApprovalNameTheSameValuesThatOnlyRecordTheSource() {
+        // given the proposal of a file with one stored value, one new value, and one that is only temporary so far
+        installation = new Installation(Safeguard.APPROVED);
+        send(put("%orders.shop.sign", "open").inEmergency());
+        send(put("%orders.shop.text", "old").inEmergency());
+        send(put("%orders.shop.fee", 5).query("until", "1h").inEmergency());
+        JsonNode proposed = send(importing("shop.sign=open\nshop.text=new\nshop.fee=5").query("drift", "overwrite"));
+        String path = "proposals/" + proposed.at("/proposal/revision") + "/approval";
+
+        // when it is listed, checked, approved, and approved again
+        List<JsonNode> responses = List.of(proposed, send(Exchange.get("proposals")).at("/proposals/0"),
+                send(new Exchange("POST", path).by("ben").query("dryRun", true)),
+                send(new Exchange("POST", path).by("ben").header("Idempotency-Key", "once")),
+                send(new Exchange("POST", path).by("ben").header("Idempotency-Key", "once")));
+
+        // then
+        assertThat(responses).allSatisfy(it -> assertThat(it.path("confirmed")).hasToString("[\"%orders.shop.sign\"]"));
+    }
+
+    @Test
     void anImportDoesNotAdviseToWriteAPasswordIntoTheFile() {
         JsonNode done = send(adding("bank.password=${BANK_PASSWORD}\nbank.fee=1"));
 

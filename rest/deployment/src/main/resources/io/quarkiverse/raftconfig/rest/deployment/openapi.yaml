@@ -3376,6 +3376,10 @@ components:
           type: array
           description: 'The changes, compared with the present values.'
           items: {$ref: '#/components/schemas/RaftConfigChange'}
+        confirmed:
+          type: array
+          description: In the list of proposals, the names in `changes` that an import only writes again to record its source. Missing if there are none.
+          items: {type: string}
     RaftConfigTrialStep:
       type: object
       description: With `trial`, how far it is and what the instances say. Also the data of the event `step`.
@@ -3712,6 +3716,10 @@ components:
       required: [revision]
       properties:
         revision: {type: integer, format: int64, description: The new revision.}
+        confirmed:
+          type: array
+          description: The names in `changes` that an approved import has only written again to record its source. Missing if there are none.
+          items: {type: string}
         changes:
           type: array
           description: The result of each change, in the order of the request; missing if a request with over 128 changes is repeated.

@@ -12,6 +12,8 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
@@ -19,6 +21,7 @@ import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -79,7 +82,8 @@ public final class ProposalOperations {
             open.forEach(it -> call.memory().add(MemoryEstimates.ofShown(state.differenceOf(it).changes())));
             ObjectNode view = Json.object().put("revision", state.revision());
             ArrayNode list = view.putArray("proposals");
-            open.forEach(it -> list.add(withFailedTrial(PropertyViews.proposal(it, state, names), it.revision())));
+            open.forEach(it -> list
+                    .add(withFailedTrial(withConfirmed(PropertyViews.proposal(it, state, names), it, state), it.revision())));
             ArrayNode ended = view.putArray("ended");
             state.narrowedTo(prefix).endedProposals().filter(it -> isShown.test(it.proposal()))
                     .map(it -> ended(it, state.causeOf(it.end().revision()))).flatMap(Optional::stream).limit(ENDED_MAX)
@@ -91,6 +95,24 @@ public final class ProposalOperations {
     /** Empty if the proposal was neither approved, rejected nor withdrawn, but removed by a rollback or a retirement. */
     private static Optional<ObjectNode> ended(Proposal.Ended ended, Cause cause) {
         return PropertyViews.outcome(cause).map(outcome -> PropertyViews.ended(ended, cause, outcome));
+    }
+
+    /** Adds the properties that a proposed import only writes again to record its source, as its own response does. */
+    private ObjectNode withConfirmed(ObjectNode view, Proposal proposal, ClientVisibleState state) {
+        if (state.operationOf(proposal).text(Cause.Detail.SOURCE) != null) {
+            // The same value is a change if it cancels a plan.
+            state.differenceOf(proposal).changes().stream().filter(it -> keepsValue(it) && state.planOf(it.name()) == null)
+                    .forEach(it -> view.withArray("confirmed").add(it.name()));
+        }
+        return view;
+    }
+
+    /** The values of secrets are never compared. */
+    private boolean keepsValue(PropertyChange change) {
+        Property before = change.before();
+        Property after = change.after();
+        return before != null && after != null && !SecretClassifier.isStoredSecret(before, names)
+                && before.value().equals(after.value());
     }
 
     private ObjectNode withFailedTrial(ObjectNode view, long proposal) {
@@ -133,7 +155,10 @@ public final class ProposalOperations {
                     WriteRequest whole = request.with(trial,
                             ScheduleParameters.read(proposal.options().begins(), proposal.options().ends(),
                                     new RequestChecks()));
-                    String retired = state.proposal(number) == null ? null : proposal.retires();
+                    boolean isRepeated = state.proposal(number) == null;
+                    ObjectNode view = withConfirmed(Json.object(), proposal,
+                            isRepeated ? state.narrowedTo(prefix).asOf(number) : state);
+                    String retired = isRepeated ? null : proposal.retires();
                     Uni<?> stopped = retired == null ? Uni.createFrom().voidItem() : requireStopped.apply(retired);
                     return stopped
                             .chain(() -> client
@@ -145,7 +170,7 @@ public final class ProposalOperations {
                                 }
                             })
                             .flatMap(completed -> call.memory()
-                                    .run(() -> writeResponses.changed(whole, completed, Json.object())));
+                                    .run(() -> writeResponses.changed(whole, completed, view)));
                 }).onFailure(RevisionMismatch.class)
                 .transform(mismatch -> Problem.of(mismatch).because(ReasonCode.PROPOSAL_OUTDATED.of(number)));
     }
