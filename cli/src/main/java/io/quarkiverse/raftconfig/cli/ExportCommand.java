@@ -66,13 +66,28 @@ final class ExportCommand implements Runnable {
             return;
         }
         // JSON has no comments.
-        String note = export.json().isMissing() ? ExportNote.line(context, export.revision(), prefix) : "";
+        String note = export.json().isMissing() ? note(target.path(), export) : "";
         try {
             Files.writeString(target.path(), note.isEmpty() ? text : note + "\n" + text);
         } catch (IOException e) {
             throw CommandFailure.ofFile("write", target.path(), e);
         }
         context.showSaved(export, target.path());
+    }
+
+    /** A file that has these properties keeps its first line as long as that covers all changes by others. */
+    private String note(Path target, Response export) {
+        // A proxy may have removed the ETag.
+        if (!export.revision().matches("\\d{1,18}")) {
+            return "";
+        }
+        long exported = Long.parseLong(export.revision());
+        LastChanges changes = LastChanges.read(context, read.isLocal,
+                "flagd".equals(format) && (prefix == null || prefix.isEmpty()) ? "flags." : prefix, exported);
+        String earlier = ExportNote.revisionOfSame(target, export.body(), context, prefix);
+        long noted = earlier == null ? Long.MAX_VALUE : Long.parseLong(earlier);
+        boolean staysTrue = noted <= exported && noted >= changes.revisionExcept(GitFile.of(target, true).path());
+        return ExportNote.line(context, String.valueOf(staysTrue ? noted : changes.revision()), prefix);
     }
 
     private void requireNothingToLose(FileArgument target) {

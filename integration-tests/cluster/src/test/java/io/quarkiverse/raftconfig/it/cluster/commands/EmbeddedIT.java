@@ -92,6 +92,29 @@ class EmbeddedIT {
     }
 
     @Test
+    void anExportChangesOnlyWithItsProperties() throws IOException {
+        // given an export after a write and a removal
+        run("set gate.toll 1");
+        run("set gate.sign open");
+        run("unset gate.sign");
+        run("export gate.properties --prefix gate.");
+        Path file = HOME.resolve("gate.properties");
+
+        // when another property is written, then a new export is the same
+        run("set other.note hello");
+        run("export again.properties --prefix gate.");
+        assertThat(HOME.resolve("again.properties")).hasSameTextualContentAs(file);
+
+        // and the file may change what it has seen, and stays as it is in the next export
+        String edited = Files.readString(file).replace("gate.toll=1", "gate.sign=closed\ngate.toll=2");
+        Files.writeString(file, edited);
+        assertThat(run("apply gate.properties --prefix gate. --yes --accept=unused")).contains("2 changes");
+        run("export gate.properties --prefix gate.");
+        assertThat(file).hasContent(edited);
+        run("unset gate.toll --and gate.sign --and other.note");
+    }
+
+    @Test
     void importsAndExportsFiles() throws IOException {
         Files.writeString(HOME.resolve("application.properties"), """
                 shop.discount-percent=1
