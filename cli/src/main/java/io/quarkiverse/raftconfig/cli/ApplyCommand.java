@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.cli;
 
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 
@@ -10,6 +11,7 @@ import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.WriteReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,8 +63,11 @@ final class ApplyCommand implements Callable<Integer> {
         Body content = file.content(context);
         GitFile origin = file.origin(guards.source != null);
         String exportedAt = ExportNote.revisionOf(content, context, guards.prefix);
+        // With --app or --profile, the store resolves the profiles of the file.
+        WriteReport report = context.writeReport(context.store())
+                .warningOfProfiles(context.application == null && file.profile == null ? context::embeddingProfiles : List::of);
         Json response = new ConfirmedWrite(context, context.store(), guards.prefix,
-                asDryRun -> request(content, origin, exportedAt, asDryRun), UnaryOperator.identity())
+                asDryRun -> request(content, origin, exportedAt, asDryRun), UnaryOperator.identity(), report)
                 .run(change.write.isDryRun, isConfirmed);
         boolean differs = !response.list("changes").isEmpty() || response.has("missingSecrets");
         return (reportsDifferences && differs ? ExitCode.DIFFERENT : ExitCode.DONE).number();

@@ -4,6 +4,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -203,7 +204,7 @@ final class CommandContext {
     /** @param owner whose properties the report shows without their profile; null to show all names as they are stored */
     WriteReport writeReport(StoreClient written, @Nullable String owner) {
         return new WriteReport(remedies, owner, written == store ? storeName : written.name(), new RestartAdvice(written),
-                false);
+                false, List::of);
     }
 
     /**
@@ -213,10 +214,27 @@ final class CommandContext {
      */
     Json embeddingApplication(String usage) {
         Json own = store().status().at("application");
-        if (!own.has("name") || own.texts("profiles").contains(own.text("name"))) {
+        if (!embeds(own)) {
             throw CommandFailure.usage(usage);
         }
         return own;
+    }
+
+    private static boolean embeds(Json own) {
+        return own.has("name") && !own.texts("profiles").contains(own.text("name"));
+    }
+
+    /** As {@link #profilesOf} the embedding application. Empty for any other store, and if the store does not answer. */
+    List<String> embeddingProfiles() {
+        Json own = store().tryToRead(Request.get("status")).at("application");
+        return embeds(own) ? profilesOf(own) : List.of();
+    }
+
+    /** In the order of {@code --profile}. The status has the strongest profile first. */
+    static List<String> profilesOf(Json application) {
+        List<String> profiles = new ArrayList<>(application.texts("profiles"));
+        Collections.reverse(profiles);
+        return profiles;
     }
 
     /** Standard input, to read a file or a value. After that, the command can't read the answer to a question from it. */

@@ -1,7 +1,5 @@
 package io.quarkiverse.raftconfig.cli;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -43,10 +41,8 @@ final class ImportCommand implements Runnable {
     @Override
     public void run() {
         if (context.application == null) {
-            List<String> profiles = new ArrayList<>(context
-                    .embeddingApplication("Name the application that reads this file, as in --app orders.").texts("profiles"));
-            // The status has the strongest profile first.
-            Collections.reverse(profiles);
+            List<String> profiles = CommandContext
+                    .profilesOf(context.embeddingApplication("Name the application that reads this file, as in --app orders."));
             file.profile = Objects.requireNonNullElse(file.profile, String.join(",", profiles));
         }
         Body content = file.content(context);

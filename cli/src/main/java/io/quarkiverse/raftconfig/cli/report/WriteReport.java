@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,9 +20,11 @@ import io.quarkiverse.raftconfig.cli.client.Json;
  * @param application of {@code --app}; null to show names as they are stored
  * @param store as the user has named it; null for the default
  * @param endsWithRestOfFile whether one last list has all that the store has not taken from a file, whatever the reason
+ * @param resolvedProfiles returns the profiles that {@code --profile} would resolve, the strongest last; none if that does not
+ *        help
  */
 public record WriteReport(Remedies remedies, @Nullable String application, @Nullable String store, RestartAdvice restartAdvice,
-        boolean endsWithRestOfFile) {
+        boolean endsWithRestOfFile, Supplier<List<String>> resolvedProfiles) {
 
     /** All applications read these profiles. */
     private static final Pattern SHARED = Pattern.compile("(?s)(?:%(?:prod|dev|test)\\.|[^%]).*");
@@ -32,7 +35,11 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
     private static final String BY_ALL = "shared by all applications";
 
     public WriteReport endingWithRestOfFile() {
-        return new WriteReport(remedies, application, store, restartAdvice, true);
+        return new WriteReport(remedies, application, store, restartAdvice, true, resolvedProfiles);
+    }
+
+    public WriteReport warningOfProfiles(Supplier<List<String>> profiles) {
+        return new WriteReport(remedies, application, store, restartAdvice, endsWithRestOfFile, profiles);
     }
 
     public List<String> of(Json response) {
@@ -103,6 +110,7 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
         Map<Boolean, List<Json>> driftByKept = response.list("drift").stream()
                 .collect(Collectors.partitioningBy(isKeptIn(response)));
         report.add("Changed by others", driftByKept.getOrDefault(false, List.of()), ChangeLines::drift);
+        report.warn("Stored with their profile, so a later set of the name without it has no effect", withProfiles(changes));
         report.warn("Secrets that the store lacks", response.texts("missingSecrets"));
         report.warn("Secrets that keep their stored value", response.texts("keptSecrets"));
         report.warn("Variables that match no declared property, and are stored under their own names",
@@ -136,6 +144,20 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
                 WriteReport::subject, "reason", remedies);
         report.add("Same value, written again to record the source", response.texts("confirmed"), it -> "= " + it);
         return report;
+    }
+
+    /** The written names that have an active profile, and the way to avoid them. */
+    private List<String> withProfiles(List<Json> changes) {
+        List<String> names = changes.stream().filter(it -> !it.text("type").equals("REMOVE")).map(it -> it.text("name"))
+                .filter(it -> it.startsWith("%")).toList();
+        List<String> profiles = names.isEmpty() ? List.of() : resolvedProfiles.get();
+        List<String> lines = new ArrayList<>(
+                names.stream().filter(name -> profiles.stream().anyMatch(it -> name.startsWith("%" + it + "."))).toList());
+        if (!lines.isEmpty()) {
+            lines.add("To store the values of the active profiles under plain names, as import does, add"
+                    + Shell.option("--profile", String.join(",", profiles)));
+        }
+        return lines;
     }
 
     private static List<Json> skipped(Json response) {

@@ -115,6 +115,15 @@ class EmbeddedIT {
     }
 
     @Test
+    void applyWarnsOfTheProfilesThatImportResolves() throws IOException {
+        Files.writeString(HOME.resolve("tolls.properties"), "tolls.car=1\n%prod.tolls.car=2\n");
+        String apply = "apply tolls.properties --mode merge --accept=unused --dry-run";
+
+        assertThat(run(apply)).contains("! %prod.tolls.car\n", "add --profile prod\n");
+        assertThat(run(apply + " --profile prod")).contains("+ tolls.car: \"2\"").doesNotContain("%prod");
+    }
+
+    @Test
     void importsAndExportsFiles() throws IOException {
         Files.writeString(HOME.resolve("application.properties"), """
                 shop.discount-percent=1
