@@ -22,6 +22,8 @@ public enum ReleasedData {
     LEVEL_6("d63f83f1"),
     /** The same of commit c9922f98, at feature level 7. It also has an import from a source, and own properties of billing. */
     LEVEL_7("c9922f98"),
+    /** The same of commit 0d0ecc5e, at feature level 9, with the cause of each revision. */
+    LEVEL_9("0d0ecc5e"),
     /**
      * The {@code data} and a {@code backup} of one node n1 of commit d63f83f1. Its {@code shop.password} was "the lasting one",
      * and is "the temporary one". That was to end after three seconds, but the commit could not decrypt its own plan.

@@ -66,7 +66,7 @@ import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
 /** Every build opens {@link ReleasedData} whole. The temporary secret needs an application: see {@code ReleasedSecretTest}. */
 @ParameterizedClass
-@EnumSource(names = { "FIRST", "LEVEL_6", "LEVEL_7" })
+@EnumSource(names = { "FIRST", "LEVEL_6", "LEVEL_7", "LEVEL_9" })
 class ReleasedDataTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -195,7 +195,9 @@ class ReleasedDataTest {
     private static void assertHasAll(PublishedState stored, JsonNode all) throws IOException {
         JsonNode then = all.get("state");
         // The HTTP API has added plans and proposals to properties and revisions. Those that are open are compared below.
-        then.get("revisions").forEach(it -> ((ObjectNode) it).remove(List.of("plans", "proposal")));
+        // ReleasedCausesTest compares the causes, which also name the source of an imported property.
+        then.get("revisions").forEach(it -> ((ObjectNode) it).remove(List.of("plans", "proposal", "cause")));
+        then.findParents("importedFrom").forEach(it -> ((ObjectNode) it).remove("importedFrom"));
         then.findParents("planned").forEach(it -> ((ObjectNode) it).remove("planned"));
         ClientVisibleState state = stored.visible();
         assertThat(properties(state.table().properties().values())).isEqualTo(then.get("properties"));

@@ -11,12 +11,13 @@ import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.properties.state.Cause.Detail;
 
 /**
  * The history that a released commit has written gets the causes that it had. {@code backups.zip} has a backup of each commit.
- * Their rollbacks had no comment or one of their own, so those commits have shown them as changes too.
+ * Before causes were stored, their rollbacks had no comment or one of their own, so those commits have shown them as changes.
  */
 class ReleasedCausesTest {
     private static final Cause IMPORT = Cause.of(Cause.Kind.IMPORT).with(Detail.SOURCE, "acme/config")
@@ -43,6 +44,19 @@ class ReleasedCausesTest {
         // and that stays so when causes are stored, while a later comment imitates nothing
         store.apply(TestStore.byAnn(TestStore.put("later", "1")).commented("imported from acme/config (1 property)"));
         assertThat(TestStore.causesOf(store.reread())).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "3a6412a8", "0d0ecc5e" })
+    void storedCausesAreRestored(String commit) throws IOException {
+        // given a commit that stores causes, when its backup is restored
+        TestStore store = new TestStore().withCauses().restoring(backupOf(commit));
+
+        // then the revisions have those that the commit has shown
+        Cause plainImport = Cause.of(Cause.Kind.IMPORT);
+        assertThat(store.causes()).isEqualTo(Map.of(94L, Cause.of(Cause.Kind.ROLLBACK).with(Detail.REVISION, 90),
+                95L, plainImport, 96L, plainImport, 97L, plainImport, 98L, IMPORT, 100L, plainImport,
+                104L, Cause.CHANGE.proposed()));
     }
 
     private static Backup backupOf(String commit) throws IOException {
