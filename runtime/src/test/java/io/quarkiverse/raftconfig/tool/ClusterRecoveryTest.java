@@ -151,7 +151,12 @@ class ClusterRecoveryTest {
                     some.add(files.get(i));
                 }
             }
-            assertIsNoDataDirectory(partial("kept-" + kept, some));
+            if (files.stream().allMatch(file -> some.contains(file) || file.endsWith("forced"))) {
+                // The mark has no data, and released versions write none.
+                assertIsWhole(partial("kept-" + kept, some));
+            } else {
+                assertIsNoDataDirectory(partial("kept-" + kept, some));
+            }
         }
         assertIsWhole(partial("all", files));
     }

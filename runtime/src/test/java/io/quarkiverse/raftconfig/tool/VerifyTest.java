@@ -79,11 +79,13 @@ class VerifyTest {
         DataDirectories.make(data(), 20, 20);
         Path journal = data().resolve("journal-1");
         byte[] content = Files.readAllBytes(journal);
+        byte[] mark = Files.readAllBytes(data().resolve("forced"));
         DataDirectories.append(data(), DataDirectories.entry(21, DataDirectories.put("large", "x".repeat(4000))));
         byte[] torn = Files.readAllBytes(journal);
         int first = firstDifference(content, torn);
         System.arraycopy(content, first, torn, first, 512);
         Files.write(journal, torn);
+        Files.write(data().resolve("forced"), mark);
 
         // then the directory is sound without it, and the tail is still there
         Ran verify = verify();
@@ -112,6 +114,33 @@ class VerifyTest {
             Files.write(path, content);
         }
         assertThat(verify().code()).isEqualTo(RaftConfigTool.DONE);
+    }
+
+    @Test
+    void findsZerosInThePlaceOfTheLastCommit() throws IOException {
+        // given a journal that is as it was before an acknowledged commit
+        DataDirectories.make(data(), 4, 4);
+        byte[] before = Files.readAllBytes(data().resolve("journal-1"));
+        DataDirectories.append(data(), DataDirectories.entry(5, DataDirectories.put("last", "key-5")));
+        Files.write(data().resolve("journal-1"), before);
+
+        // then that is damage
+        Ran verify = verify();
+        assertThat(verify.code()).isEqualTo(RaftConfigTool.DAMAGED);
+        assertThat(verify.err()).contains("end with commit 1", "commits up to 2");
+    }
+
+    @Test
+    void findsAZeroedJournalOfTheFirstReleaseByItsSnapshot() throws IOException {
+        // given the directory of a node with snapshots, whose journal is zeroed
+        ReleasedData.FIRST.unpack(parent);
+        Path data = parent.resolve("n1").resolve("data");
+        Files.write(data.resolve("journal-1"), new byte[(int) Files.size(data.resolve("journal-1"))]);
+
+        // then that is damage
+        Ran verify = Ran.of("verify", data.toString());
+        assertThat(verify.code()).isEqualTo(RaftConfigTool.DAMAGED);
+        assertThat(verify.err()).contains("the file snapshot-");
     }
 
     @Test

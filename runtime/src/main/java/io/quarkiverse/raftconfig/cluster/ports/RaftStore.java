@@ -42,6 +42,13 @@ public interface RaftStore extends AutoCloseable {
      */
     StoredSnapshot readSnapshot(SnapshotPoint point) throws IOException;
 
+    /** Reads the whole snapshot, and throws as {@link #readSnapshot}. Only its end confirms its size and its checksum. */
+    default void verifySnapshot(SnapshotPoint point) throws IOException {
+        try (StoredSnapshot stored = readSnapshot(point)) {
+            stored.content().transferTo(OutputStream.nullOutputStream());
+        }
+    }
+
     /**
      * Makes several writes durable: all of them or, after a crash, none.
      * <p>
@@ -61,7 +68,8 @@ public interface RaftStore extends AutoCloseable {
     void persist(StoreWrite write);
 
     /**
-     * Writes a snapshot file. On return it survives a power cut, but it is used only once {@link #compact} has recorded it.
+     * Writes a snapshot file. On return it survives a power cut, but it is used only once {@link #compact} has recorded it. It
+     * replaces a file for the same point atomically.
      *
      * @param content writes the bytes; called once, on the calling thread
      * @throws IOException if the disk or {@code content} fails; log and older snapshots are unchanged

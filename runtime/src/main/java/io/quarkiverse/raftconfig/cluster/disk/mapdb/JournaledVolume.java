@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
  *
  * <pre>
  * put:   memory only; the changed blocks are recorded
- * sync:  one frame with the changed blocks to the journal, one force
+ * sync:  one frame with the changed blocks to the journal, one force; then the mark, which is not forced
  *        journal full: the frame goes to the other one, and the file thread writes a new image from a copied list of slices
  *        while commits continue; a slice that changes meanwhile is copied first
  *        frame larger than a journal, or a replaced volume: the image itself is the commit
@@ -44,6 +44,7 @@ final class JournaledVolume extends Volume {
     private final BitSet dirty = new BitSet();
     private final BitSet lent = new BitSet();
     private byte[][] slices;
+    private final CommitMark mark;
     private @Nullable Journal journal;
     private @Nullable FutureTask<Void> fold;
     private volatile boolean foldAbandoned;
@@ -57,12 +58,18 @@ final class JournaledVolume extends Volume {
         this.disk = disk;
         this.slices = slices.toArray(byte[][]::new);
         this.fileThread = fileThread;
+        this.mark = new CommitMark(disk);
     }
 
-    /** From now on, {@link #sync} makes changes durable. Everything that was put before must be durable already. */
+    /** From now on, changes are recorded for the journal. Everything that was put before must be in the image or a frame. */
     void journalTo(Journal target) {
         dirty.clear();
         journal = target;
+    }
+
+    /** From now on, {@link #sync} makes changes durable. All commits of the journal must be durable already. */
+    void beginCommits() throws IOException {
+        mark.open(committedJournal().sequence());
     }
 
     /** All slices, for an image. They must not change while it is being written. */
@@ -77,6 +84,7 @@ final class JournaledVolume extends Volume {
         }
         try {
             commit(journal);
+            mark.advanceTo(journal.sequence());
             dirty.clear();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -123,6 +131,7 @@ final class JournaledVolume extends Volume {
         slices = others.toArray(byte[][]::new);
         used.committedByImage();
         image(used).write(disk, () -> false);
+        mark.advanceTo(used.sequence());
     }
 
     /** Overwrites what earlier commits have written to the journal. Called after {@link #replaceWith}. */
@@ -171,7 +180,7 @@ final class JournaledVolume extends Volume {
             return;
         }
         foldAbandoned = true;
-        try {
+        try (mark) {
             if (fold != null) {
                 awaitAbandoned(fold);
             }

@@ -37,7 +37,7 @@ import io.quarkiverse.raftconfig.raft.codec.UnknownFormatException;
 
 /**
  * The durable store: a record per entry, a map from index to record, and one {@link Superblock}. One atomic commit per write
- * changes them all. Opening the store reads and checks everything.
+ * changes them all. Opening the store reads and checks everything, and only then repairs or deletes what a crash has left.
  */
 public final class MapDbRaftStore implements RaftStore {
     /** The most entries that are dropped at once, so that other writes don't have to wait long. */
@@ -66,7 +66,7 @@ public final class MapDbRaftStore implements RaftStore {
         this.founding = superblock.founding();
         this.recovered = new Recovered(superblock.hardState(), superblock.snapshot(), superblock.base(), readLog(),
                 superblock.commitIndex());
-        checkSnapshot();
+        verifySnapshots();
     }
 
     /**
@@ -96,14 +96,18 @@ public final class MapDbRaftStore implements RaftStore {
         Disk disk = new CloseGuardedDisk(directory, false);
         JournaledVolume volume = null;
         try {
-            volume = VolumeRecovery.open(disk, journalSectors, fileThread,
+            VolumeRecovery recovery = VolumeRecovery.read(disk, journalSectors, fileThread,
                     empty -> format(empty, ofNew.get(), storageId.get()));
+            volume = recovery.volume();
             MapDbRecords records = new MapDbRecords(volume, true);
             Superblock superblock = records.get(MapDbRecords.FIRST, Superblock::read);
             if (configured != null && !configured.equals(superblock.nodeId())) {
                 throw RaftConfigLog.LOG.dataDirectoryOfOtherNode(disk.path(), superblock.nodeId().value(), configured.value());
             }
-            return new MapDbRaftStore(disk, volume, records, superblock);
+            MapDbRaftStore store = new MapDbRaftStore(disk, volume, records, superblock);
+            recovery.makeDurable();
+            store.snapshots.keepOnly(superblock.snapshot().last());
+            return store;
         } catch (MalformedException e) {
             close(volume, disk);
             String what = String.valueOf(e.getMessage());
@@ -163,13 +167,13 @@ public final class MapDbRaftStore implements RaftStore {
         return at == 0 ? position.equals(base) : at <= entries.size() && entries.get((int) at - 1).position().equals(position);
     }
 
-    /** The newest snapshot must exist; its content is checked when it is read. */
-    private void checkSnapshot() throws IOException {
-        SnapshotPoint point = superblock.snapshot();
-        if (!point.equals(SnapshotPoint.NONE)) {
-            snapshots.read(point, superblock.clusterId()).content().close();
+    private void verifySnapshots() throws IOException {
+        if (!superblock.snapshot().equals(SnapshotPoint.NONE)) {
+            verifySnapshot(superblock.snapshot());
         }
-        snapshots.keepOnly(point.last());
+        if (superblock.clusterId() == null) {
+            snapshots.requireNoneOfACluster();
+        }
     }
 
     private Entry read(long i) {

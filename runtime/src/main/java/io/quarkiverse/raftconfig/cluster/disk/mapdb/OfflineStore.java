@@ -95,10 +95,12 @@ public final class OfflineStore implements AutoCloseable {
      */
     public void foundNewCluster(ReplicaId first, ClusterId clusterId, SnapshotPoint point, SnapshotContent content)
             throws IOException {
-        JournaledVolume volume = VolumeRecovery.open(disk, Journal.SECTORS, Runnable::run, empty -> {
+        VolumeRecovery recovery = VolumeRecovery.read(disk, Journal.SECTORS, Runnable::run, empty -> {
             throw new IllegalStateException("there is no store in " + disk.path());
         });
+        JournaledVolume volume = recovery.volume();
         try {
+            recovery.makeDurable();
             MapDbRecords records = new MapDbRecords(volume, true);
             Superblock before = records.get(MapDbRecords.FIRST, Superblock::read);
             if (point.last().index() <= before.last().index() || point.last().term() <= before.hardState().term()) {

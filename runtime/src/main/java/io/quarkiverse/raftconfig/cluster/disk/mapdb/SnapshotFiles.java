@@ -89,7 +89,11 @@ record SnapshotFiles(Disk disk) {
         }
         DiskFile file = disk.open(name);
         try {
-            long chunks = checkHeader(name, file, point, clusterId);
+            Header header = readHeader(name, file);
+            if (!header.point.equals(point) || (header.clusterId != null && !header.clusterId.equals(clusterId))) {
+                throw damaged(name, "it is of " + header.point.last() + " of cluster " + header.clusterId);
+            }
+            long chunks = header.bytes;
             ByteReader end = new ByteReader(read(file, Math.max(chunks, file.size() - END_BYTES), END_BYTES));
             if (end.remaining() < END_BYTES || end.i32() != 0) {
                 throw damaged(name, "it ends early");
@@ -98,6 +102,22 @@ record SnapshotFiles(Disk disk) {
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
+        }
+    }
+
+    /**
+     * For a store without a cluster id. A snapshot gets the id only when the store has committed it, so such a snapshot proves
+     * that commits are lost. Its index proves nothing: a snapshot can be ahead of the durable log.
+     */
+    void requireNoneOfACluster() throws IOException {
+        for (String name : disk.list().stream().filter(SnapshotFiles::isSnapshot).toList()) {
+            try (DiskFile file = disk.open(name)) {
+                ClusterId clusterId = readHeader(name, file).clusterId;
+                if (clusterId != null) {
+                    throw StoreDamageErrors.in(disk, "the image and the journals belong to no cluster, but the file " + name
+                            + " shows that this node has joined cluster " + clusterId);
+                }
+            }
         }
     }
 
@@ -128,9 +148,11 @@ record SnapshotFiles(Disk disk) {
         return out.toArray();
     }
 
-    /** Returns where the chunks begin. */
-    private long checkHeader(String name, DiskFile file, SnapshotPoint point, @Nullable ClusterId clusterId)
-            throws IOException {
+    /** @param bytes the chunks begin after these */
+    private record Header(@Nullable ClusterId clusterId, SnapshotPoint point, int bytes) {
+    }
+
+    private Header readHeader(String name, DiskFile file) throws IOException {
         byte[] head = read(file, 0, HEADER_BYTES);
         ByteReader fields = new ByteReader(head);
         if (head.length < HEADER_BYTES || fields.i64() != MAGIC) {
@@ -155,13 +177,10 @@ record SnapshotFiles(Disk disk) {
             ClusterId writtenFor = in.optional(FieldCodec::readClusterId);
             SnapshotPoint written = MembershipCodec.readSnapshotPoint(in);
             in.end();
-            if (!written.equals(point) || (writtenFor != null && !writtenFor.equals(clusterId))) {
-                throw damaged(name, "it is of " + written.last() + " of cluster " + writtenFor);
-            }
+            return new Header(writtenFor, written, header.length);
         } catch (MalformedException e) {
             throw damaged(name, "its header has " + e.getMessage());
         }
-        return header.length;
     }
 
     /** Returns fewer bytes at the end of the file. */

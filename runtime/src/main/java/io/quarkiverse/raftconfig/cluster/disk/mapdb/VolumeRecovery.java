@@ -12,62 +12,108 @@ import io.quarkiverse.raftconfig.cluster.disk.Disk;
 import io.quarkiverse.raftconfig.cluster.disk.Disk.DiskFile;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 
-/** Restores a volume from a disk: the image, then the frames of its epoch and of the next one. */
-record VolumeRecovery(Disk disk, Executor fileThread) {
+/**
+ * Restores a volume from a disk: the image, then the frames of its epoch and of the next one. That takes two steps, so that the
+ * caller can verify what the volume contains before any file changes: {@link #read}, and then {@link #makeDurable}.
+ */
+final class VolumeRecovery {
+    private static final List<String> TEMPORARY_FILES = List.of(VolumeImage.TEMPORARY, CommitMark.TEMPORARY,
+            SnapshotFiles.TEMPORARY, SnapshotFiles.RECEIVED);
+
+    private final Disk disk;
+    private final JournaledVolume volume;
+    private final Journal journal;
+    /** Empty for a new volume. */
+    private final List<JournalScan> scans;
+    private final long imageEpoch;
+
+    private VolumeRecovery(Disk disk, JournaledVolume volume, Journal journal, List<JournalScan> scans, long imageEpoch) {
+        this.disk = disk;
+        this.volume = volume;
+        this.journal = journal;
+        this.scans = scans;
+        this.imageEpoch = imageEpoch;
+        volume.journalTo(journal);
+    }
+
     /**
+     * On a disk with a volume, this only deletes temporary files.
+     *
      * @param empty fills the volume on a disk that has none yet; it becomes durable as a whole
-     * @throws io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException if the disk does not contain what was written to it
+     * @throws StoreDamagedException if the disk does not contain what was written to it
      */
-    static JournaledVolume open(Disk disk, int journalSectors, Executor fileThread, Consumer<JournaledVolume> empty)
+    static VolumeRecovery read(Disk disk, int journalSectors, Executor fileThread, Consumer<JournaledVolume> empty)
             throws IOException {
-        VolumeRecovery recovery = new VolumeRecovery(disk, fileThread);
         Set<String> files = new TreeSet<>(disk.list());
-        for (String leftover : List.of(VolumeImage.TEMPORARY, SnapshotFiles.TEMPORARY, SnapshotFiles.RECEIVED)) {
+        for (String leftover : TEMPORARY_FILES) {
             if (files.contains(leftover)) {
                 // First, because the disk may be full and the recovery needs space.
                 disk.delete(leftover);
             }
         }
-        return files.contains(VolumeImage.FILE) ? recovery.recover() : recovery.create(files, journalSectors, empty);
-    }
-
-    /** The image appears last: without it, this node has never promised anything. */
-    private JournaledVolume create(Set<String> files, int sectors, Consumer<JournaledVolume> empty) throws IOException {
-        refuseWithoutImage(files);
+        if (files.contains(VolumeImage.FILE)) {
+            return recover(disk, fileThread);
+        }
+        refuseWithoutImage(disk, files);
         JournaledVolume volume = new JournaledVolume(disk, List.of(), fileThread);
         empty.accept(volume);
-        Journal.create(disk, sectors);
-        new VolumeImage(sectors, 1, 0, volume.slices()).write(disk, () -> false);
-        volume.journalTo(new Journal(List.of(disk.open(Journal.file(0)), disk.open(Journal.file(1))), sectors, 1, 0, 0));
+        return create(disk, journalSectors, volume);
+    }
+
+    /** The caller closes it. It must not be changed before {@link #makeDurable}. */
+    JournaledVolume volume() {
         return volume;
     }
 
-    /** Used journals or a snapshot without an image prove that the image is lost. */
-    private void refuseWithoutImage(Set<String> files) throws IOException {
+    /** Makes what was read durable, and prepares the files for the next commit. */
+    void makeDurable() throws IOException {
+        for (JournalScan scan : scans) {
+            scan.makeDurable();
+        }
+        if (!scans.isEmpty()) {
+            // After a kill, the name of the image may not be durable yet.
+            disk.sync();
+        }
+        if (journal.epoch() > imageEpoch) {
+            // Finish the interrupted image: the epoch after the next one needs the journal of this epoch.
+            new VolumeImage(journal.sectors(), journal.epoch(), journal.sequence(), volume.slices()).write(disk, () -> false);
+        }
+        volume.beginCommits();
+    }
+
+    /** Without the image, this node has never promised anything. */
+    private static VolumeRecovery create(Disk disk, int sectors, JournaledVolume volume) throws IOException {
+        Journal.create(disk, sectors);
+        new VolumeImage(sectors, 1, 0, volume.slices()).write(disk, () -> false);
+        Journal journal = new Journal(List.of(disk.open(Journal.file(0)), disk.open(Journal.file(1))), sectors, 1, 0, 0);
+        return new VolumeRecovery(disk, volume, journal, List.of(), 1);
+    }
+
+    /** Used journals, a mark or a snapshot without an image prove that the image is lost. */
+    private static void refuseWithoutImage(Disk disk, Set<String> files) throws IOException {
         for (String name : files) {
-            if (SnapshotFiles.isSnapshot(name)) {
-                throw imageMissing(name);
-            } else if (name.equals(Journal.file(0)) || name.equals(Journal.file(1))) {
-                try (DiskFile file = disk.open(name)) {
-                    if (!JournalScan.isBlank(file)) {
-                        throw imageMissing(name);
-                    }
-                }
+            if (SnapshotFiles.isSnapshot(name) || name.equals(CommitMark.FILE) || isUsedJournal(disk, name)) {
+                throw StoreDamageErrors.in(disk, "the file " + VolumeImage.FILE + " is missing beside " + name);
             }
         }
     }
 
-    private StoreDamagedException imageMissing(String beside) {
-        return StoreDamageErrors.in(disk, "the file " + VolumeImage.FILE + " is missing beside " + beside);
+    private static boolean isUsedJournal(Disk disk, String name) throws IOException {
+        if (!name.equals(Journal.file(0)) && !name.equals(Journal.file(1))) {
+            return false;
+        }
+        try (DiskFile file = disk.open(name)) {
+            return !JournalScan.isBlank(file);
+        }
     }
 
-    private JournaledVolume recover() throws IOException {
+    private static VolumeRecovery recover(Disk disk, Executor fileThread) throws IOException {
         VolumeImage image = VolumeImage.read(disk);
         List<DiskFile> journals = new ArrayList<>();
         try {
-            journals.add(openJournal(Journal.file(0)));
-            journals.add(openJournal(Journal.file(1)));
-            return replay(image, journals);
+            journals.add(openJournal(disk, Journal.file(0)));
+            journals.add(openJournal(disk, Journal.file(1)));
+            return replay(disk, image, journals, new JournaledVolume(disk, image.slices(), fileThread));
         } catch (IOException | RuntimeException e) {
             for (DiskFile journal : journals) {
                 journal.close();
@@ -76,31 +122,23 @@ record VolumeRecovery(Disk disk, Executor fileThread) {
         }
     }
 
-    private DiskFile openJournal(String name) throws IOException {
+    private static DiskFile openJournal(Disk disk, String name) throws IOException {
         if (!disk.list().contains(name)) {
             throw StoreDamageErrors.in(disk, "the file " + name + " is missing");
         }
         return disk.open(name);
     }
 
-    private JournaledVolume replay(VolumeImage image, List<DiskFile> journals) throws IOException {
+    private static VolumeRecovery replay(Disk disk, VolumeImage image, List<DiskFile> journals, JournaledVolume volume)
+            throws IOException {
         long epoch = image.epoch();
         int sectors = image.journalSectors();
-        JournaledVolume volume = new JournaledVolume(disk, image.slices(), fileThread);
         JournalScan first = JournalScan.read(disk, epoch, journals, sectors);
         JournalScan second = JournalScan.read(disk, epoch + 1, journals, sectors);
         long sequence = second.replay(first.replay(image.sequence(), true, volume), false, volume);
-        first.makeDurable();
-        second.makeDurable();
-        disk.sync();
-
-        boolean rolled = second.hasFrames();
-        if (rolled) {
-            // Finish the interrupted image: the epoch after the next one needs the journal of this epoch.
-            new VolumeImage(sectors, epoch + 1, sequence, volume.slices()).write(disk, () -> false);
-        }
-        volume.journalTo(new Journal(journals, sectors, rolled ? epoch + 1 : epoch,
-                rolled ? second.position() : first.position(), sequence));
-        return volume;
+        CommitMark.verify(disk, sequence);
+        Journal journal = second.hasFrames() ? new Journal(journals, sectors, epoch + 1, second.position(), sequence)
+                : new Journal(journals, sectors, epoch, first.position(), sequence);
+        return new VolumeRecovery(disk, volume, journal, List.of(first, second), epoch);
     }
 }

@@ -4,7 +4,8 @@
  * {@code docs/formats.md} describes the bytes.
  * <p>
  * Start reading at {@link MapDbRaftStore}. Below it, {@link JournaledVolume} keeps a {@link VolumeImage} of the store in
- * memory and appends changes to a {@link Journal}; {@link VolumeRecovery} restores the store from both.
+ * memory and appends changes to a {@link Journal}; {@link VolumeRecovery} restores the store from both, and
+ * checks with the {@link CommitMark} that no commit is missing.
  */
 @NullMarked
 package io.quarkiverse.raftconfig.cluster.disk.mapdb;

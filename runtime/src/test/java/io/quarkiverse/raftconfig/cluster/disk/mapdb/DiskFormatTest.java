@@ -88,6 +88,14 @@ class DiskFormatTest {
     }
 
     @Test
+    void aMarkHasTheseBytes() throws IOException {
+        try (var mark = new CommitMark(disk)) {
+            mark.open(17);
+        }
+        assertThat(disk.content("forced")).isEqualTo(hex("01 0000000000000011 adeefa87"));
+    }
+
+    @Test
     void aSnapshotHasTheseBytes() throws IOException {
         // given a snapshot of three bytes
         new SnapshotFiles(disk).write(POINT, new ClusterId(7, 8),

@@ -214,6 +214,14 @@ final class FaultyDisk implements Disk {
         return inode(name).cache.clone();
     }
 
+    /** The content of all files but the temporary ones. */
+    synchronized Map<String, Bytes> lastingFiles() {
+        Map<String, Bytes> files = new TreeMap<>();
+        names.keySet().stream().filter(name -> !name.endsWith(".tmp"))
+                .forEach(name -> files.put(name, Bytes.wrap(content(name))));
+        return files;
+    }
+
     synchronized void setContent(String name, byte[] content) {
         Inode inode = new Inode();
         inode.platter = content.clone();

@@ -32,7 +32,8 @@ final class LiveBytes {
         FRAME_INDEX,
         SNAPSHOT_HEADER,
         SNAPSHOT_CONTENT,
-        SNAPSHOT_END
+        SNAPSHOT_END,
+        MARK
     }
 
     record Place(String file, int at) {
@@ -48,13 +49,16 @@ final class LiveBytes {
         this.disk = disk;
         VolumeImage image = VolumeImage.read(disk);
         image(image, new Layout(image.slices(), sound));
-        var volume = VolumeRecovery.open(disk.copy(), 0, Runnable::run, empty -> {
-        });
+        var volume = VolumeRecovery.read(disk.copy(), 0, Runnable::run, empty -> {
+        }).volume();
         Layout layout = new Layout(volume.slices(), sound);
         for (long epoch = image.epoch(); epoch <= image.epoch() + 1; epoch++) {
             frames(epoch, layout);
         }
         snapshot(SnapshotFiles.name(sound.log().snapshot().last()));
+        for (int at = 0; at < disk.content(CommitMark.FILE).length; at++) {
+            add(Structure.MARK, CommitMark.FILE, at);
+        }
     }
 
     List<Place> of(Structure kind) {

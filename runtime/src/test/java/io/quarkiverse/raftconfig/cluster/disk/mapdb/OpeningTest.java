@@ -33,6 +33,7 @@ import io.quarkiverse.raftconfig.cluster.disk.DirectoryLock;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 
 /** What a data directory must be, whose it is, and what happens when it is another's. */
 class OpeningTest {
@@ -55,7 +56,7 @@ class OpeningTest {
         // then it and all in it are its owner's
         assertThat(permissions(directory)).isEqualTo("rwx------");
         try (Stream<Path> files = Files.list(directory)) {
-            assertThat(files).hasSize(4).allSatisfy(file -> assertThat(permissions(file)).isEqualTo("rw-------"));
+            assertThat(files).hasSize(5).allSatisfy(file -> assertThat(permissions(file)).isEqualTo("rw-------"));
         }
     }
 
@@ -200,11 +201,14 @@ class OpeningTest {
     void leftoversOfACrashAreCleanedUp() throws IOException {
         // given a directory with an image and a snapshot that were not finished, and a snapshot that was never named
         Path directory = parent.resolve("data");
-        open(directory, A).close();
+        var point = new SnapshotPoint(RaftStoreContract.entry(7, 3).position(), RaftStoreContract.membership(), 1);
+        try (var store = open(directory, A)) {
+            store.writeSnapshot(point, out -> out.write(1));
+        }
         Files.write(directory.resolve(VolumeImage.TEMPORARY), new byte[100]);
         Files.write(directory.resolve(SnapshotFiles.TEMPORARY), new byte[100]);
-        Path unnamed = directory.resolve(SnapshotFiles.name(RaftStoreContract.entry(7, 3).position()));
-        Files.write(unnamed, new byte[100]);
+        Path unnamed = directory.resolve(SnapshotFiles.name(point.last()));
+        assertThat(unnamed).exists();
 
         // then the next start removes them
         open(directory, A).close();

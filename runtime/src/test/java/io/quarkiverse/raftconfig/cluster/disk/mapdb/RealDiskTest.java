@@ -71,7 +71,7 @@ class RealDiskTest {
 
         // then its directory's name was forced, and then its files and their names
         assertThat(forced).containsExactly(parent, data.resolve("journal-0"), data.resolve("journal-1"), data,
-                data.resolve("image.tmp"), data);
+                data.resolve("image.tmp"), data, data.resolve("forced.tmp"), data);
     }
 
     private MapDbRaftStore open() {

@@ -100,7 +100,7 @@ class StoreDamageErrorsTest {
 
     @Test
     void aFileThatEndsEarlyOrLateIsFound() throws IOException {
-        for (String file : List.of(VolumeImage.FILE, Journal.file(0), Journal.file(1), snapshotFile())) {
+        for (String file : List.of(VolumeImage.FILE, Journal.file(0), Journal.file(1), CommitMark.FILE, snapshotFile())) {
             for (int i = 0; i < 50; i++) {
                 // given a file cut anywhere, or with bytes behind its end
                 var damaged = disk.copy();
@@ -156,9 +156,9 @@ class StoreDamageErrorsTest {
         assertThatThrownBy(() -> readAll(damaged)).isInstanceOf(StoreDamagedException.class);
     }
 
-    /** A disk that reports a sector as written and has not written it: detected, except for the last frame. */
+    /** A disk that reports a sector as written and has not written it: detected, without the mark except for the last frame. */
     @Test
-    void aSectorThatWasNeverWrittenIsFoundUnlessItIsOfTheLastFrame() throws IOException {
+    void aSectorThatWasNeverWrittenIsFoundUnlessItIsOfAnUnmarkedLastFrame() throws IOException {
         List<Live> frames = frames(disk);
         for (int i = 0; i < frames.size(); i++) {
             for (int at = frames.get(i).from; at < frames.get(i).to; at += JournalSector.BYTES) {
@@ -168,8 +168,12 @@ class StoreDamageErrorsTest {
                 Arrays.fill(content, at, at + JournalSector.BYTES, (byte) 0);
                 damaged.setContent(frames.get(i).file, content);
 
+                // then the gap is detected
+                assertThatThrownBy(() -> readAll(damaged)).as("frame %d", i).isInstanceOf(StoreDamagedException.class);
+
+                damaged.delete(CommitMark.FILE);
                 if (i < frames.size() - 1) {
-                    // then the gap is detected, because a later frame proves that this one was durable
+                    // also without the mark, because a later frame proves that this one was durable
                     assertThatThrownBy(() -> readAll(damaged)).as("frame %d", i).isInstanceOf(StoreDamagedException.class);
                 } else {
                     // but of the last frame, it looks like a commit that a power cut has kept from being acknowledged

@@ -30,8 +30,8 @@ class TornWriteTest {
     private final FaultyDisk disk = new FaultyDisk(new SplittableRandom(3));
     private final Workload workload = new Workload(new SplittableRandom(3));
 
-    /** A frame, and what the file held there before, zeros or a frame of two epochs ago. */
-    private record Written(String file, int from, int to, long epoch, Bytes before, Found without) {
+    /** A frame, and what the file held there before, zeros or a frame of two epochs ago, and the mark from before. */
+    private record Written(String file, int from, int to, long epoch, Bytes before, Bytes mark, Found without) {
         /** The file as if the write of this frame had ended after so many bytes. */
         byte[] torn(byte[] whole, int offset) {
             byte[] torn = whole.clone();
@@ -83,6 +83,7 @@ class TornWriteTest {
             var torn = disk.copy();
             byte[] content = last.torn(disk.content(last.file), offset);
             torn.setContent(last.file, content);
+            torn.setContent(CommitMark.FILE, last.mark.toArray());
             if (Arrays.equals(content, disk.content(last.file))) {
                 assertThat(foundAndGoesOn(torn)).isEqualTo(with);
                 whole++;
@@ -110,6 +111,7 @@ class TornWriteTest {
                 if (!Arrays.equals(content, sound)) {
                     var torn = disk.copy();
                     torn.setContent(frame.file, content);
+                    torn.setContent(CommitMark.FILE, frame.mark.toArray());
 
                     // then the node does not start
                     assertThatThrownBy(() -> open(torn)).as("frame at %d, torn at %d", frame.from, offset)
@@ -145,9 +147,10 @@ class TornWriteTest {
             boolean enough = false;
             while (!enough) {
                 Map<String, byte[]> before = journals();
+                Bytes mark = Bytes.wrap(disk.content(CommitMark.FILE));
                 Found without = workload.acknowledged();
                 workload.step(store);
-                Written written = written(before, without);
+                Written written = written(before, mark, without);
                 if (written != null) {
                     frames.add(written);
                     long newest = written.epoch;
@@ -162,7 +165,7 @@ class TornWriteTest {
     }
 
     /** The one frame that the last step has written; null if it has written several, or none. */
-    private @Nullable Written written(Map<String, byte[]> before, Found without) {
+    private @Nullable Written written(Map<String, byte[]> before, Bytes mark, Found without) {
         Written written = null;
         for (Map.Entry<String, byte[]> journal : journals().entrySet()) {
             byte[] now = journal.getValue();
@@ -175,7 +178,7 @@ class TornWriteTest {
                 if (written != null || first.number() != 0 || !Arrays.equals(now, to, now.length, old, to, old.length)) {
                     return null;
                 }
-                written = new Written(journal.getKey(), from, to, first.epoch(), Bytes.wrap(old), without);
+                written = new Written(journal.getKey(), from, to, first.epoch(), Bytes.wrap(old), mark, without);
             }
         }
         return written;
