@@ -249,6 +249,12 @@ public interface RaftConfigLog extends BasicLogger {
             + "the last known values. Stop it, or add it again with PUT /members.")
     void removed(String nodeId);
 
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 4010, value = "Node %s can't read its snapshot up to index %d: %s. It writes a new snapshot from the state in "
+            + "its memory, and continues. Check the disk of quarkus.raft-config.data-dir, because other files may be damaged "
+            + "too. If this happens again, replace the node.")
+    void snapshotUnreadable(String nodeId, long index, String reason);
+
     @LogMessage(level = Logger.Level.DEBUG)
     @Message(id = 4101, value = "Node %s: a snapshot covers the log up to index %d, term %d.")
     void snapshotTaken(String nodeId, long index, long term);

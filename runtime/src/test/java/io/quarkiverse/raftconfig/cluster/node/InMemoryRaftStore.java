@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.cluster.node;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import io.quarkiverse.raftconfig.cluster.disk.MemoryRaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.SnapshotSink;
+import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.cluster.ports.StoredSnapshot;
 import io.quarkiverse.raftconfig.properties.state.Command;
@@ -36,11 +39,44 @@ import io.quarkiverse.raftconfig.raft.StorageId;
  * {@link Disk#open} another: the old one refuses from then on, and what it had persisted is there.
  */
 public final class InMemoryRaftStore implements RaftStore {
+    /** How the file of a snapshot fails to be read. */
+    enum Rot {
+        /** The second half does not match its checksum. */
+        FLIPPED_BIT,
+        /** The size and the checksum are zero, which only the end of the content reveals. */
+        ZEROED_END,
+        BAD_SECTOR;
+
+        StoredSnapshot of(StoredSnapshot sound) throws IOException {
+            InputStream failing = new InputStream() {
+                @Override
+                public int read(byte[] target, int start, int count) throws IOException {
+                    return read();
+                }
+
+                @Override
+                public int read() throws IOException {
+                    if (Rot.this == BAD_SECTOR) {
+                        throw new IOException("Input/output error");
+                    }
+                    throw new StoreDamagedException("it does not match its checksum");
+                }
+            };
+            byte[] content = sound.content().readAllBytes();
+            InputStream readable = new ByteArrayInputStream(content, 0, content.length / (this == ZEROED_END ? 1 : 2));
+            InputStream all = new SequenceInputStream(readable, failing);
+            return this == ZEROED_END ? new StoredSnapshot(0, 0, all) : new StoredSnapshot(sound.sizeBytes(), sound.crc(), all);
+        }
+    }
+
     /** What survives a crash. Not shared by two open stores: opening takes it away from the one before. */
     public static final class Disk {
         private final Map<Position, Entry> replacedEntries = new ConcurrentHashMap<>();
         /** By written snapshot, whether a test has replaced it. */
         private final Map<Position, Boolean> snapshots = new ConcurrentHashMap<>();
+        /** By snapshot, what has happened to its file since it was written. */
+        private final Map<Position, Rot> rotten = new ConcurrentHashMap<>();
+        private volatile @Nullable Rot ofNewSnapshots;
         private volatile MemoryRaftStore store;
 
         public Disk(NodeId nodeId, StorageId storageId) {
@@ -50,6 +86,13 @@ public final class InMemoryRaftStore implements RaftStore {
         public synchronized InMemoryRaftStore open() {
             store = store.reopen();
             return new InMemoryRaftStore(this, store);
+        }
+
+        /** Another disk with the same log. The node of this one must be down. */
+        synchronized Disk copy() {
+            Disk copy = new Disk(store.identity().nodeId(), store.identity().storageId());
+            copy.store = store.reopen();
+            return copy;
         }
 
         /** The log as persisted. */
@@ -70,6 +113,21 @@ public final class InMemoryRaftStore implements RaftStore {
         /** What a later version would have written in place of each snapshot. */
         public void replaceSnapshots() {
             snapshots.replaceAll((last, wasReplaced) -> true);
+        }
+
+        /** Damages the snapshots that exist now. */
+        void rotSnapshots(Rot rot) {
+            snapshots.keySet().forEach(last -> rotten.put(last, rot));
+        }
+
+        /** Damages each snapshot that is written from now on. */
+        void rotNewSnapshots(Rot rot) {
+            ofNewSnapshots = rot;
+        }
+
+        private void snapshotWritten(Position last) {
+            snapshots.put(last, false);
+            rotten.compute(last, (same, before) -> ofNewSnapshots);
         }
 
         /** Term and vote as persisted. */
@@ -140,7 +198,10 @@ public final class InMemoryRaftStore implements RaftStore {
     @Override
     public StoredSnapshot readSnapshot(SnapshotPoint point) throws IOException {
         StoredSnapshot written = store.readSnapshot(point);
-        if (!disk.snapshots.getOrDefault(point.last(), false)) {
+        Rot rot = disk.rotten.get(point.last());
+        if (rot != null) {
+            return rot.of(written);
+        } else if (!disk.snapshots.getOrDefault(point.last(), false)) {
             return written;
         }
         byte[] later = written.content().readAllBytes();
@@ -165,7 +226,7 @@ public final class InMemoryRaftStore implements RaftStore {
     public void writeSnapshot(SnapshotPoint point, SnapshotContent content) throws IOException {
         requireSpace();
         store.writeSnapshot(point, content);
-        disk.snapshots.put(point.last(), false);
+        disk.snapshotWritten(point.last());
     }
 
     @Override
@@ -181,7 +242,7 @@ public final class InMemoryRaftStore implements RaftStore {
             @Override
             public void finish() throws IOException {
                 received.finish();
-                disk.snapshots.put(point.last(), false);
+                disk.snapshotWritten(point.last());
                 begun.remove(this);
             }
 

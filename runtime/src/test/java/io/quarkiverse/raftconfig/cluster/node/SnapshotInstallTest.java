@@ -17,7 +17,10 @@ import java.util.zip.CRC32C;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import io.quarkiverse.raftconfig.cluster.node.InMemoryRaftStore.Rot;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
@@ -28,6 +31,7 @@ import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.cluster.ports.StoredSnapshot;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
+import io.quarkiverse.raftconfig.messages.Logged;
 import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -317,6 +321,72 @@ class SnapshotInstallTest {
         cluster.await(() -> ("value" + (written - 1)).equals(cluster.value(away, "name" + (written - 1) % 10)));
         assertThat(chunks.stream().map(InstallSnapshot::term).distinct()).hasSize(2).isSorted();
         assertThat(chunks.stream().filter(chunk -> chunk.offset() == 0)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "FLIPPED_BIT, 0", "FLIPPED_BIT, 3", "ZEROED_END, 0", "BAD_SECTOR, 3" })
+    void aLeaderReplacesASnapshotThatItCantRead(Rot rot, int writesSince) {
+        // given a leader whose snapshot has rotted, with or without entries after it
+        NodeId leader = cluster.leader();
+        cluster.get(cluster.node(leader).takeSnapshot(5_000));
+        write(writesSince);
+        cluster.disk(leader).rotSnapshots(rot);
+
+        try (Logged logged = Logged.forOperators()) {
+            // when a member needs it, then it gets a new one, and the damage is logged once
+            cluster.start(away);
+            awaitCaughtUp();
+            assertThat(logged.messages()).filteredOn(it -> it.contains("RAFTCFG04010")).hasSize(1);
+        }
+
+        // and the leader goes on, and can start again
+        write(1);
+        assertThat(cluster.leader()).isEqualTo(leader);
+        assertThat(cluster.node(leader).status().degraded()).isNull();
+        cluster.crash(leader);
+        cluster.start(leader);
+        cluster.awaitLeader();
+        awaitCaughtUp();
+    }
+
+    @Test
+    void aNewVoterWaitsWhileARottenSnapshotIsReplaced() {
+        // given a leader whose snapshot has rotted, and whose disk takes long to record another
+        NodeId leader = cluster.leader();
+        cluster.disk(leader).rotSnapshots(Rot.FLIPPED_BIT);
+        NodeId added = VirtualCluster.id(4);
+        cluster.startBlank(added);
+        MemberStatus before = cluster.node(leader).status();
+        SortedMap<NodeId, WantedMember> members = new TreeMap<>(WantedMember.allOf(before.membership()));
+        members.put(added, new WantedMember(added + ":7420", true));
+
+        try (Logged logged = Logged.forOperators()) {
+            // when a new node needs it
+            Memberships.change(cluster.node(leader), new MembershipRequest(before.membershipIndex(), members), 60_000);
+            cluster.await(() -> logged.messages().stream().anyMatch(it -> it.contains("RAFTCFG04010")));
+        }
+        cluster.lanes(leader).holdFiles();
+        cluster.time().passMillis(2_000);
+        cluster.lanes(leader).releaseFiles();
+
+        // then it becomes a voter
+        cluster.await(() -> cluster.node(added).status().membershipStatus() == MembershipStatus.VOTER);
+        assertThat(cluster.leader()).isEqualTo(leader);
+    }
+
+    @Test
+    void aLeaderThatCantReadTheReplacementEitherDegrades() {
+        // given a leader whose disk damages every snapshot
+        NodeId leader = cluster.leader();
+        cluster.disk(leader).rotSnapshots(Rot.FLIPPED_BIT);
+        cluster.disk(leader).rotNewSnapshots(Rot.FLIPPED_BIT);
+
+        // when a member needs one
+        cluster.start(away);
+
+        // then the leader stops participating, and the next one sends its own
+        cluster.await(() -> cluster.node(leader).status().degraded() != null);
+        awaitCaughtUp();
     }
 
     @Test

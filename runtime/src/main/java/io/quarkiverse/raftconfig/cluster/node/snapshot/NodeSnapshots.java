@@ -51,7 +51,7 @@ public final class NodeSnapshots extends NodeComponent implements CoreHost.Snaps
         this.onRepair = onRepair;
         this.files = new FileThread(executor, services.loop(), this::failed);
         this.taker = new SnapshotTaker(services, files, recovered);
-        this.sender = new SnapshotSender(services, files);
+        this.sender = new SnapshotSender(services, files, taker);
         this.receiver = new SnapshotReceiver(services, files, this::repair);
         this.divergenceCheck = new StateDivergenceCheck(services, taker, sender);
     }

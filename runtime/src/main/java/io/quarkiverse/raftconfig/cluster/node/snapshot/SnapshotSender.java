@@ -14,6 +14,7 @@ import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
 import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.cluster.ports.StoredSnapshot;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.Bytes;
@@ -43,13 +44,15 @@ final class SnapshotSender extends NodeComponent {
     private static final int REPEATS_MAX = 3;
 
     private final FileThread files;
+    private final SnapshotTaker taker;
 
     private final Map<ReplicaId, Sending> sendings = new TreeMap<>();
     private long lastTransferId;
 
-    SnapshotSender(SharedNodeServices services, FileThread files) {
+    SnapshotSender(SharedNodeServices services, FileThread files, SnapshotTaker taker) {
         super(services);
         this.files = files;
+        this.taker = taker;
     }
 
     /**
@@ -144,13 +147,15 @@ final class SnapshotSender extends NodeComponent {
                         send(read);
                     }
                 };
-            }, failure -> couldNotRead(from, failure));
+            }, this::couldNotRead);
         }
 
         private StoredSnapshot openAt(long position) throws IOException {
             StoredSnapshot source = file;
             if (source == null || filePosition > position) {
                 closeFile();
+                // With a wrong size the peer would reject the first chunk, and the damage at the end would never be read.
+                store.verifySnapshot(point);
                 source = store.readSnapshot(point);
                 file = source;
                 filePosition = 0;
@@ -167,16 +172,23 @@ final class SnapshotSender extends NodeComponent {
             }
         }
 
-        /** To go back, the file is opened again. It may be deleted by now: then the core sends the newest snapshot instead. */
-        private void couldNotRead(long from, Throwable cause) {
+        /** The core learns of it when there is a snapshot to send instead, so that the peer is not blamed for the wait. */
+        private void couldNotRead(Throwable cause) {
+            if (!isOpen()) {
+                return;
+            }
+            if (cause instanceof StoreDamagedException || cause instanceof IOException) {
+                taker.replace(point, cause, this::giveUp);
+            } else {
+                close();
+                files.failed(cause);
+            }
+        }
+
+        private void giveUp() {
             if (isOpen()) {
                 close();
-                boolean wentBack = chunk != null && from < end(chunk);
-                if (wentBack) {
-                    ended(false);
-                } else {
-                    files.failed(cause);
-                }
+                ended(false);
             }
         }
 

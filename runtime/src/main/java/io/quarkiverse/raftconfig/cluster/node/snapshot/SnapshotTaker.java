@@ -3,12 +3,15 @@ package io.quarkiverse.raftconfig.cluster.node.snapshot;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.host.FileThread;
 import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
 import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
+import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
@@ -26,7 +29,8 @@ import io.quarkiverse.raftconfig.raft.SnapshotPoint;
  * store:                                           └─ superblock┘                      └─ cut the log
  * </pre>
  *
- * One at a time. If a snapshot can't be written, the disk has failed, and the node stops participating. Lives on the loop.
+ * One at a time. If a snapshot can't be written, the disk has failed, and the node stops participating. One that can't be read
+ * any more is replaced, because the state is in memory. Lives on the loop.
  */
 final class SnapshotTaker extends NodeComponent {
     private final FileThread files;
@@ -41,6 +45,8 @@ final class SnapshotTaker extends NodeComponent {
     private long dropBefore;
     /** A recorded snapshot; older ones are still to be deleted. */
     private @Nullable SnapshotPoint forgetBefore;
+    /** What waits for a replacement of the newest snapshot; empty unless that can't be read. */
+    private final List<Runnable> afterReplacement = new ArrayList<>();
 
     /** Just before the first entry of the store's log, and of the core's. */
     private Position storeBase;
@@ -67,6 +73,7 @@ final class SnapshotTaker extends NodeComponent {
         bytesAtWritten = applier.appliedBytes();
         storeBase = point.last();
         coreBase = point.last();
+        replaced();
     }
 
     /** Just before the first entry of the core's log. */
@@ -80,12 +87,41 @@ final class SnapshotTaker extends NodeComponent {
         takeIfDue();
     }
 
+    /**
+     * The file of a snapshot can't be read. Only the newest is replaced: no start needs an older one, which may be deleted.
+     *
+     * @param then runs when the newest snapshot is another file
+     */
+    void replace(SnapshotPoint unreadable, Throwable cause, Runnable then) {
+        if (!unreadable.equals(newest)) {
+            then.run();
+            return;
+        }
+        if (afterReplacement.isEmpty()) {
+            RaftConfigLog.LOG.snapshotUnreadable(self.node().value(), newest.last().index(), reason(cause));
+        }
+        afterReplacement.add(then);
+        takeIfDue();
+    }
+
+    /** The message of damage is meant for a start. */
+    private static String reason(Throwable unreadable) {
+        return unreadable instanceof StoreDamagedException ? "the file is damaged or missing" : unreadable.toString();
+    }
+
+    private void replaced() {
+        List<Runnable> waiting = List.copyOf(afterReplacement);
+        afterReplacement.clear();
+        waiting.forEach(Runnable::run);
+    }
+
     /** To be called with every step, when the committed entries are applied. */
     void takeIfDue() {
         // Older snapshots have what was to be dropped there.
         dropBefore = Math.max(dropBefore, applier.historyDroppedAt());
-        if (!writing && applier.obstacle() == null && isDue()) {
-            take();
+        boolean replaces = !afterReplacement.isEmpty() && written.equals(newest);
+        if (!writing && applier.obstacle() == null && (replaces || isDue())) {
+            take(replaces);
         }
     }
 
@@ -97,8 +133,10 @@ final class SnapshotTaker extends NodeComponent {
                         || applier.appliedBytes() - bytesAtWritten >= services.settings().snapshotBytes());
     }
 
-    private void take() {
-        SnapshotPoint point = host.core().snapshotPoint(applier.lastApplied().index());
+    /** @param replaces whether the newest can't be read. Without entries after it, its file is written again */
+    private void take(boolean replaces) {
+        long index = applier.lastApplied().index();
+        SnapshotPoint point = index == newest.last().index() ? newest : host.core().snapshotPoint(index);
         ConfigState.Image image = applier.image();
         long appliedBytes = applier.appliedBytes();
         writing = true;
@@ -111,8 +149,25 @@ final class SnapshotTaker extends NodeComponent {
                 sizeBytes[0] = counting.count;
             });
             services.times().end(WorkTimeMetrics.Work.SNAPSHOT, "", begun);
-            return () -> fileWritten(point, sizeBytes[0], appliedBytes);
+            if (replaces) {
+                readBack(point);
+            }
+            return () -> {
+                fileWritten(point, sizeBytes[0], appliedBytes);
+                if (replaces && point.equals(newest)) {
+                    replaced();
+                }
+            };
         });
+    }
+
+    /** A disk that can't return a new file either has failed: more replacements would never end. */
+    private void readBack(SnapshotPoint point) throws IOException {
+        try {
+            store.verifySnapshot(point);
+        } catch (StoreDamagedException e) {
+            throw new IOException("a snapshot that was just written is damaged", e);
+        }
     }
 
     /**
@@ -203,6 +258,7 @@ final class SnapshotTaker extends NodeComponent {
         }
         // Without a size, the core keeps nothing of the log before it.
         host.feed(new Input.Snapshotted(point, drops ? 0 : writtenSizeBytes));
+        replaced();
     }
 
     /** Deletes older snapshots and the rest of the log, once the log is cut. */
