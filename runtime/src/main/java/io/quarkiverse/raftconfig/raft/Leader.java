@@ -11,11 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Appends proposals, replicates the log, and commits what a majority stores (§5.3, §5.4). A leader that hears no majority
- * for an election timeout steps down (thesis §6.2, CheckQuorum).
+ * for an election timeout steps down (thesis §6.2, CheckQuorum). One whose disk is much slower than those of the others
+ * hands over.
  * <p>
  * An input only updates what the leader knows. {@link #afterInput} sends every peer what follows from that.
  */
 final class Leader extends RoleState {
+    /** In election timeouts. */
+    private static final int DISK_SILENCE_MAX = 3;
+
     final ProgressTracker peers;
     private final MembershipChanges changes;
     private final ReadRounds reads = new ReadRounds();
@@ -199,6 +203,9 @@ final class Leader extends RoleState {
             return new Follower(state, null);
         }
         advanceCommitIndex();
+        if (!isHandingOver() && hasSlowerDiskThanOthers()) {
+            transfer = new Transfer(state, null, successor());
+        }
         if (transfer == null) {
             // Otherwise the target would lack the entries that are appended now, and lose the election.
             changes.advance();
@@ -233,6 +240,14 @@ final class Leader extends RoleState {
     /** Whether another node is about to lead: this leader accepts nothing new. */
     private boolean isHandingOver() {
         return transfer != null || isRemoved();
+    }
+
+    /**
+     * Whether this disk is an election timeout behind, while the others commit quickly without it. If they are slow too, or
+     * need this disk for a majority, another leader would be no better, and its election would stop all writes.
+     */
+    private boolean hasSlowerDiskThanOthers() {
+        return state.now() >= state.diskHungAt() && !state.isAlone() && state.pendingWrites.isOutpaced(state.now());
     }
 
     /**
@@ -318,6 +333,7 @@ final class Leader extends RoleState {
         long index = Quorum.reachedByMajority(state.membership(), this::matchIndex);
         if (index > state.commitIndex() && state.log.termAt(index) == state.term()) {
             state.commitTo(index);
+            state.pendingWrites.committed(index, state.now());
         }
         peers.update();
     }
@@ -381,21 +397,26 @@ final class Leader extends RoleState {
         return Math.min(progress.matchIndex(), state.commitIndex());
     }
 
-    /** When the latest answers of a majority, or the oldest pending write, will be an election timeout old. */
+    /**
+     * When the latest answers of a majority will be an election timeout old, or this disk silent for too long. Peers that
+     * answer may still be unable to commit without it, for instance if one needs a snapshot.
+     */
     private long leadershipEnds() {
         if (state.isAlone()) {
             return Long.MAX_VALUE;
         }
         long heardAt = Quorum.reachedByMajority(state.membership(), this::answeredAt);
-        return Math.min(heardAt + state.settings.electionTimeoutMillis(), state.diskHungAt());
+        long timeoutMillis = state.settings.electionTimeoutMillis();
+        return Math.min(heardAt + timeoutMillis, answeredAt(state.self) + DISK_SILENCE_MAX * timeoutMillis);
     }
 
     private long matchIndex(ReplicaId replica) {
         return replica.equals(state.self) ? durableIndex : peers.of(replica).matchIndex();
     }
 
+    /** For this node its disk answers: a leader that can commit nothing must not keep the others from electing one. */
     private long answeredAt(ReplicaId replica) {
-        return replica.equals(state.self) ? state.now() : peers.of(replica).answeredAt();
+        return replica.equals(state.self) ? state.pendingWrites.diskAnsweredAt(state.now()) : peers.of(replica).answeredAt();
     }
 
     private long roundAnswered(ReplicaId replica) {

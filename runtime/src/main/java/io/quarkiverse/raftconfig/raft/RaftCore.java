@@ -280,7 +280,7 @@ public final class RaftCore {
     }
 
     private void onPersisted(Input.Persisted persisted) {
-        long durableIndex = state.pendingWrites.persisted(persisted, state.term());
+        long durableIndex = state.pendingWrites.persisted(persisted, state.term(), state.now());
         if (durableIndex != RaftLog.ABSENT) {
             become(role.onDurable(durableIndex));
         }

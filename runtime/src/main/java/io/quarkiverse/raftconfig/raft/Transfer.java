@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.raft;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A transfer of the leadership to another voter (thesis §3.10).
  *
@@ -11,14 +13,17 @@ package io.quarkiverse.raftconfig.raft;
  */
 final class Transfer {
     private final RaftState state;
-    private final long ticket;
+    private final @Nullable Long ticket;
     private final ReplicaId target;
     private final long term;
     private final long givenUpAt;
     private long askAt;
 
-    /** @param target another voter */
-    Transfer(RaftState state, long ticket, ReplicaId target) {
+    /**
+     * @param ticket of the request; null if the leader has decided this itself
+     * @param target another voter
+     */
+    Transfer(RaftState state, @Nullable Long ticket, ReplicaId target) {
         this.state = state;
         this.ticket = ticket;
         this.target = target;
@@ -54,6 +59,9 @@ final class Transfer {
 
     /** The transfer was given up, or the leadership has ended. */
     void end() {
+        if (ticket == null) {
+            return;
+        }
         boolean succeeded = state.term() > term;
         state.answer(succeeded ? new Answer.Transferred(ticket) : new Answer.Refused(ticket, Answer.Refusal.TRANSFER_FAILED));
     }

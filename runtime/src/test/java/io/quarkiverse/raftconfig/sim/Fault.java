@@ -65,6 +65,10 @@ record Fault(int number, Verb verb, long atMicros, long durationMicros, long see
         PAUSE_LEADER,
         /** A disk is slow. */
         SLOW_DISK,
+        /** Each commit of the leader, or of another node, takes about an election timeout, for a long time. */
+        LONG_SLOW_DISK,
+        /** The same on all nodes. */
+        LONG_SLOW_DISKS,
         /** A disk does not answer. */
         HUNG_DISK,
         /** A write fails; the process is started again later. */
@@ -93,7 +97,9 @@ record Fault(int number, Verb verb, long atMicros, long durationMicros, long see
 
     private static final List<Verb> BY_OPERATORS = List.of(Verb.CHANGE_MEMBERS, Verb.CHANGE_MEMBERS, Verb.CHANGE_MEMBERS,
             Verb.CRASH_IN_CHANGE, Verb.CRASH_IN_CHANGE, Verb.TRANSFER, Verb.TAKE_SNAPSHOT);
-    private static final List<Verb> VERBS = Arrays.stream(Verb.values()).filter(verb -> !BY_OPERATORS.contains(verb)).toList();
+    private static final List<Verb> OF_SLOW_DISKS = List.of(Verb.LONG_SLOW_DISK, Verb.LONG_SLOW_DISK, Verb.LONG_SLOW_DISKS);
+    private static final List<Verb> VERBS = Arrays.stream(Verb.values())
+            .filter(verb -> !BY_OPERATORS.contains(verb) && !OF_SLOW_DISKS.contains(verb)).toList();
     private static final int EACH_MAX = 300;
 
     /** The faults of the run that {@code options} describe; more than the run has time for. */
@@ -114,6 +120,25 @@ record Fault(int number, Verb verb, long atMicros, long durationMicros, long see
         }
         if (options.changes().happen()) {
             faults.addAll(byOperators(options));
+        }
+        if (options.slowsDisks()) {
+            faults.addAll(ofSlowDisks(options));
+        }
+        return faults;
+    }
+
+    /** One after the other, each for 5 to 40 election timeouts, while the other faults come and go. */
+    private static List<Fault> ofSlowDisks(SimOptions options) {
+        SplittableRandom random = options.stream(11);
+        List<Fault> faults = new ArrayList<>();
+        long timeoutMicros = options.electionTimeoutMillis() * 1_000L;
+        long atMicros = 0;
+        for (int i = 0; i < EACH_MAX; i++) {
+            atMicros += random.nextLong(20 * timeoutMicros);
+            long duration = random.nextLong(5 * timeoutMicros, 40 * timeoutMicros);
+            Verb verb = OF_SLOW_DISKS.get(random.nextInt(OF_SLOW_DISKS.size()));
+            faults.add(new Fault(2 * EACH_MAX + i, verb, atMicros, duration, random.nextLong()));
+            atMicros += duration;
         }
         return faults;
     }

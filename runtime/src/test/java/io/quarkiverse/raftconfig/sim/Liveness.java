@@ -13,6 +13,7 @@ import io.quarkiverse.raftconfig.cluster.node.Insides;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.raft.Membership;
 
 /**
  * The second part of a run: a majority is healed for good, while the others may stay dead or unreachable. The healed nodes
@@ -78,6 +79,26 @@ final class Liveness {
         await("nobody waits within them any more", () -> members.stream()
                 .allMatch(node -> !isMember(node) || Insides.areEmpty(node.requireLife().node)));
         simulation.scenes().count(Scene.LIVENESS_SHOWN);
+        if (options.slowsDisks()) {
+            bearsSlowDisks();
+        }
+    }
+
+    /** All voters return first, because otherwise a slow disk would be a second fault. One that has lost its disk can't. */
+    private void bearsSlowDisks() {
+        await("a leader", () -> simulation.leader() != null);
+        Membership membership = Objects.requireNonNull(simulation.leader()).requireLife().status.membership();
+        List<SimNode> voters = simulation.nodes().stream().filter(node -> membership.isVoter(node.replica())).toList();
+        if (voters.size() >= 3 && voters.size() == membership.voters().size()) {
+            voters.forEach(this::restore);
+            nemesis.cutOff(node -> !voters.contains(node), false);
+            backlogMicros = backlogMicros(voters);
+            await("all voters have caught up", () -> voters.stream().allMatch(node -> isCaughtUp(node) || !isMember(node)));
+            keepsItsLeader();
+            if (voters.stream().allMatch(node -> node.requireLife().status.membership().equals(membership))) {
+                simulation.slowDisks().show(voters);
+            }
+        }
     }
 
     /**

@@ -47,6 +47,7 @@ final class Nemesis {
         for (SimNode node : simulation.nodes()) {
             node.doom(SimNode.Doom.NONE);
             node.diskSlowness(1);
+            node.diskDelay(0);
             node.diskHungUntil(0);
             resume(node);
             if (node.isUp()) {
@@ -168,6 +169,8 @@ final class Nemesis {
                 node.diskSlowness(2 + random.nextInt(200));
                 time.schedule(duration, () -> node.diskSlowness(1));
             }
+            case LONG_SLOW_DISK -> delayDisks(List.of(random.nextBoolean() ? leaderOrAny : node), random, duration);
+            case LONG_SLOW_DISKS -> delayDisks(simulation.nodes(), random, duration);
             case HUNG_DISK -> {
                 simulation.scenes().count(Scene.DISK_HUNG);
                 node.diskHungUntil(time.nowMicros() + duration);
@@ -223,6 +226,16 @@ final class Nemesis {
                 }
             });
         }
+    }
+
+    private void delayDisks(List<SimNode> nodes, SplittableRandom random, long forMicros) {
+        long delayMicros = random.nextLong(options.electionTimeoutMillis() * 300L, options.electionTimeoutMillis() * 1_500L);
+        nodes.forEach(node -> node.diskDelay(delayMicros));
+        time.schedule(forMicros, () -> {
+            if (!calm) {
+                nodes.forEach(node -> node.diskDelay(0));
+            }
+        });
     }
 
     private static void failDisk(SimNode node, String message) {

@@ -117,6 +117,16 @@ public final class SimLoop implements NodeEventLoop {
         laneAtWork = lane;
     }
 
+    /** Runs the task of another thread now. What it gives to this loop arrives after {@code micros}. */
+    public void reportLate(Runnable task, long micros) {
+        laneAtWork = news -> time.schedule(micros, () -> run(news));
+        try {
+            task.run();
+        } finally {
+            laneAtWork = null;
+        }
+    }
+
     @Override
     public void execute(Runnable task) {
         if (laneAtWork != null) {

@@ -18,6 +18,7 @@ final class SimNode {
     private @Nullable Life life;
     private Doom doom = Doom.NONE;
     private double diskSlowness = 1;
+    private long diskDelayMicros;
     private long diskHungUntilMicros;
     private boolean wiped;
 
@@ -128,6 +129,15 @@ final class SimNode {
 
     double diskSlowness() {
         return diskSlowness;
+    }
+
+    /** Each commit takes so much longer. */
+    void diskDelay(long micros) {
+        diskDelayMicros = micros;
+    }
+
+    long diskDelayMicros() {
+        return diskDelayMicros;
     }
 
     void diskHungUntil(long micros) {

@@ -72,6 +72,7 @@ final class Simulation {
     private final JointConsensus joint;
     private final ListenersHearAll listeners = new ListenersHearAll(this::remember);
     private final Scenes scenes;
+    private final SlowDisks slowDisks;
     private @Nullable Violation violation;
     private long ticks;
     private long acknowledgedRevision;
@@ -105,11 +106,12 @@ final class Simulation {
         this.scenes = new Scenes(this);
         this.model = new StateModel(commits, scenes::count);
         this.joint = new JointConsensus(commits, model);
+        this.slowDisks = new SlowDisks(this, options);
         invariants.addAll(List.of(scenes, new DurableBeforeTold(), new OneVotePerTerm(), new ElectionSafety(),
                 new ElectedByMajorities(), new LeaderStickiness(), new LeaderAppendOnly(), matching, new Monotonic(), commits,
                 model, joint, new LeaderCompleteness(commits), new StateMachineSafety(model),
                 new ReadsSeeWrites(options.keysExpire()), listeners, new SoundNode(), new NoStrangers(),
-                new BoundedQueues(), versions, new WithinLimits(options.propertiesMax())));
+                new BoundedQueues(), versions, new WithinLimits(options.propertiesMax()), slowDisks));
         this.operator = new Operator(this, options);
         this.nemesis = new Nemesis(this, options, happens);
         for (int i = 0; i < options.clients(); i++) {
@@ -166,6 +168,10 @@ final class Simulation {
 
     Scenes scenes() {
         return scenes;
+    }
+
+    SlowDisks slowDisks() {
+        return slowDisks;
     }
 
     ListenersHearAll listeners() {
@@ -503,7 +509,7 @@ final class Simulation {
         @Override
         public long storeMicros() {
             long micros = (long) ((options.diskMicros() + random.nextLong(options.diskMicros())) * node.diskSlowness());
-            return Math.max(micros, node.diskHungUntilMicros() - time.nowMicros());
+            return Math.max(micros + node.diskDelayMicros(), node.diskHungUntilMicros() - time.nowMicros());
         }
 
         @Override

@@ -245,6 +245,17 @@ public final class VirtualCluster {
         return life(id).lanes;
     }
 
+    /** From now on each commit of this process takes so much longer. */
+    public void slowDown(NodeId id, long millis) {
+        lanes(id).delayStore(loop(id), millis);
+    }
+
+    /** No commit of this process ends until the result is run. */
+    public Runnable hangDisk(NodeId id) {
+        lanes(id).holdStore();
+        return lanes(id)::releaseStore;
+    }
+
     public SimLoop loop(NodeId id) {
         return life(id).loop;
     }

@@ -4,8 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
+import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
 
 /** The lanes of one node on virtual time. Each runs one task at a time, and every task takes a while. */
@@ -15,6 +17,8 @@ final class VirtualExecutors {
     private final Lane files;
     private final Lane notifier;
     private long nextStoreMicros = -1;
+    private UnaryOperator<Runnable> storeDelay = UnaryOperator.identity();
+    private long storeBusyUntilMicros;
     private boolean storeHeld;
     private boolean filesHeld;
     private boolean killed;
@@ -26,7 +30,7 @@ final class VirtualExecutors {
         this.store = new Lane(() -> {
             long micros = nextStoreMicros < 0 ? storeMicros.getAsLong() : nextStoreMicros;
             nextStoreMicros = -1;
-            return micros;
+            return micros + Math.max(0, storeBusyUntilMicros - time.nowMicros());
         });
         this.files = new Lane(() -> 5_000);
         this.notifier = new Lane(() -> 0);
@@ -35,6 +39,14 @@ final class VirtualExecutors {
     /** The next commit is slow, once. */
     void nextStoreTaskTakes(long micros) {
         nextStoreMicros = micros;
+    }
+
+    /** From now on each commit takes so much longer, after it has taken its writes: later ones wait for the next commit. */
+    void delayStore(SimLoop loop, long millis) {
+        storeDelay = commit -> () -> {
+            storeBusyUntilMicros = time.nowMicros() + millis * 1_000;
+            loop.reportLate(commit, millis * 1_000);
+        };
     }
 
     /** No commit ends until {@link #releaseStore}. */
@@ -107,7 +119,7 @@ final class VirtualExecutors {
             }
             due = false;
             try {
-                tasks.remove().run();
+                (this == store ? storeDelay.apply(tasks.remove()) : tasks.remove()).run();
             } finally {
                 busy = false;
                 if (!tasks.isEmpty()) {
