@@ -59,6 +59,7 @@ public final class Load {
             case "restarts" -> load.restarts(number(args, 20));
             case "fail-over" -> load.failOver(number(args, 30));
             case "faults" -> load.faults(number(args, 10));
+            case "slow-leader" -> load.slowLeader(number(args, 10));
             case "idle" -> load.idle(seconds(args, 30));
             case "start-up" -> new StartUp(DIRECTORY, JVM, Map.of(), load.out).compare(apps(args));
             case "follower-start" -> load.followerStart(apps(args));
@@ -90,6 +91,7 @@ public final class Load {
                                        Load restarts [runs]            until a follower is ready, over TLS and without it
                                        Load fail-over [kills]          from kill -9 of the leader to the next acknowledged write
                                        Load faults [rounds]            writes while a process hangs, until a leader steps down, and a stop
+                                       Load slow-leader [rounds]       the longest time without a write while an fsync of the leader takes 700 ms
                                        Load idle [seconds]             CPU of each of three replicas when nothing happens
                                        Load start-up <app> <app> ...   what jars or executables need to start, compared with the first
                                        Load follower-start <app> ...   the same, as followers with a token
@@ -275,6 +277,12 @@ public final class Load {
         }
         out.println();
         out.println("kill -9 of the leader to the next acknowledged write: " + new Percentiles(firstAcks));
+    }
+
+    private void slowLeader(int rounds) throws IOException, InterruptedException {
+        try (Cluster cluster = cluster("slow-leader")) {
+            new SlowLeader(cluster, DIRECTORY.resolve("slow-disk"), out).measure(rounds);
+        }
     }
 
     private void faults(int rounds) {
