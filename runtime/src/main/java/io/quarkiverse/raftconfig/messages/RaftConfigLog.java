@@ -82,8 +82,8 @@ public interface RaftConfigLog extends BasicLogger {
     void degraded(String nodeId, String reason, @Cause Throwable cause);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 1105, value = "Node %s: the disk has not completed a write for %d ms. This node does not participate "
-            + "until the disk responds. Check the disk: it may be overloaded or about to fail.")
+    @Message(id = 1105, value = "Node %s: the disk has not completed a write for %d ms. Until it responds, this node "
+            + "does not count towards a majority, and may reject requests. Check the disk: it may be overloaded or about to fail.")
     void diskSilent(String nodeId, long millis);
 
     @LogMessage(level = Logger.Level.INFO)

@@ -108,12 +108,13 @@ public class ApiResource {
     private final MembershipOperations members;
     private final ClusterOperations operations;
 
-    public ApiResource(Node node, ConfigClient client, Responses responses, MemoryBudget budget,
+    public ApiResource(Node node, ConfigClient sharedClient, Responses responses, MemoryBudget budget,
             UsageReporter usageReporter, DeclaredValueValidator values,
             ApplicationBuild build,
             LiveComponentRegistry components, StreamIntervals intervals, ConsoleSettings settings, DiskSpace disk,
             ExtensionVersion version,
             TokenSettings tokenSettings, WebhookOperations webhooks) {
+        ConfigClient client = sharedClient.forHttp();
         OverrideResolver overrideResolver = usageReporter.overrideResolver();
         WriteResponses writeResponses = new WriteResponses(node, client, usageReporter, build, settings.otherValues());
         this.limits = node.limits();

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
 import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
@@ -50,7 +51,11 @@ public interface MemberNode extends Node {
      *         it is made. Fails with the kind {@code OUTCOME_UNKNOWN} if the change was begun and may still be completed, and
      *         with any other if certainly nothing has changed
      */
-    <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request);
+    <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request, OnHungDisk onHungDisk);
+
+    default <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request) {
+        return askLeader(request, OnHungDisk.WAIT);
+    }
 
     /** The applications on all members and followers. */
     RunningApplications applications();
@@ -73,7 +78,7 @@ public interface MemberNode extends Node {
      */
     void answerPeers(Function<PeerRequest.ToApplication, CompletionStage<Bytes>> application);
 
-    /** {@link #status}, with every membership that was committed before this call; fails as a linearizable read. */
+    /** {@link #status}, with every membership that was committed before this call; fails as a read over HTTP. */
     CompletionStage<MemberStatus> confirmedStatus(long timeoutMillis);
 
     /**

@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.properties.state.Command;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
@@ -44,12 +45,22 @@ public interface Node {
      */
     CompletionStage<Outcome> propose(Command command, long timeoutMillis);
 
+    /** As the other method, which waits for a disk that hangs. Only a member has a disk. */
+    default CompletionStage<Outcome> propose(Command command, long timeoutMillis, OnHungDisk onHungDisk) {
+        return propose(command, timeoutMillis);
+    }
+
     /**
      * Completes when {@link #state} shows every write that was acknowledged, by any node, before this call. Fails with
      * {@link RequestFailedException}: of kind {@code NO_LEADER} if no leader confirms this in time, and of kind
      * {@code TOO_MANY_REQUESTS} if there are too many reads.
      */
     CompletionStage<PublishedState> readLinearizable(long timeoutMillis);
+
+    /** As the other method, which waits for a disk that hangs. Only a member has a disk. */
+    default CompletionStage<PublishedState> readLinearizable(long timeoutMillis, OnHungDisk onHungDisk) {
+        return readLinearizable(timeoutMillis);
+    }
 
     /** Sets the application on this node, which other nodes may ask from now on whether it can use new values. */
     void runs(QueryableApplication application);
@@ -66,6 +77,11 @@ public interface Node {
 
     /** Completes when this node has applied {@code revision}; fails as {@link #readLinearizable}. */
     CompletionStage<PublishedState> awaitRevision(long revision, long timeoutMillis);
+
+    /** As the other method, which waits for a disk that hangs. Only a member has a disk. */
+    default CompletionStage<PublishedState> awaitRevision(long revision, long timeoutMillis, OnHungDisk onHungDisk) {
+        return awaitRevision(revision, timeoutMillis);
+    }
 
     /** Whether this node follows the cluster, and is not a member. That never changes while it runs. */
     boolean isFollower();

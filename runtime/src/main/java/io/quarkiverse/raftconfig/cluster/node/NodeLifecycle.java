@@ -112,9 +112,9 @@ final class NodeLifecycle {
         this.snapshots = new NodeSnapshots(services, executors.files(), recovered, this::stepped);
         this.membership = new NodeMembership(services, this::writeStatus);
         this.founding = new FoundingHost(services, random, this::writeStatus, this::found);
-        this.requests = new NodeRequests(services, membership, this::status);
-        this.inbox = new LoopInbox(loop, requests::flush);
         this.stallDetector = new DiskStallDetector(services, this::diskChanged);
+        this.requests = new NodeRequests(services, membership, this::status, stallDetector::isSilent);
+        this.inbox = new LoopInbox(loop, requests::flush);
         // In a later turn, after the first entry of a new leader is sent: it may have to append many waiting writes.
         this.leaderChanges = new LeaderChangeNotifier(services, notifier, this::writeStatus,
                 () -> loop.execute(requests::leaderChanged));
@@ -331,6 +331,7 @@ final class NodeLifecycle {
     private void diskChanged() {
         readBarrier.confirmIfDue();
         writeStatus();
+        requests.diskChanged();
     }
 
     private void peersChanged() {

@@ -36,6 +36,7 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
+import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
@@ -150,27 +151,43 @@ public final class RaftNode implements MemberNode {
 
     @Override
     public CompletionStage<Outcome> propose(Command command, long timeoutMillis) {
-        return times.write(span -> begin(writes, timeoutMillis, deadline -> requests.write(command, span, deadline)));
+        return propose(command, timeoutMillis, OnHungDisk.WAIT);
+    }
+
+    @Override
+    public CompletionStage<Outcome> propose(Command command, long timeoutMillis, OnHungDisk onHungDisk) {
+        return times
+                .write(span -> begin(writes, timeoutMillis, deadline -> requests.write(command, span, deadline, onHungDisk)));
     }
 
     @Override
     public CompletionStage<PublishedState> readLinearizable(long timeoutMillis) {
-        return times.read(() -> begin(reads, timeoutMillis, requests::read));
+        return readLinearizable(timeoutMillis, OnHungDisk.WAIT);
+    }
+
+    @Override
+    public CompletionStage<PublishedState> readLinearizable(long timeoutMillis, OnHungDisk onHungDisk) {
+        return times.read(() -> begin(reads, timeoutMillis, deadline -> requests.read(deadline, onHungDisk)));
     }
 
     @Override
     public CompletionStage<MemberStatus> confirmedStatus(long timeoutMillis) {
         // The loop writes the status at the end of each step.
-        return readLinearizable(timeoutMillis).thenApplyAsync(state -> status(), loop::execute);
+        return readLinearizable(timeoutMillis, OnHungDisk.GIVE_UP).thenApplyAsync(state -> status(), loop::execute);
     }
 
     @Override
     public CompletionStage<PublishedState> awaitRevision(long revision, long timeoutMillis) {
+        return awaitRevision(revision, timeoutMillis, OnHungDisk.WAIT);
+    }
+
+    @Override
+    public CompletionStage<PublishedState> awaitRevision(long revision, long timeoutMillis, OnHungDisk onHungDisk) {
         PublishedState now = state();
         if (now.revision() >= revision) {
             return CompletableFuture.completedFuture(now);
         }
-        return begin(reads, timeoutMillis, deadline -> requests.awaitRevision(revision, deadline));
+        return begin(reads, timeoutMillis, deadline -> requests.awaitRevision(revision, deadline, onHungDisk));
     }
 
     @Override
@@ -179,8 +196,8 @@ public final class RaftNode implements MemberNode {
     }
 
     @Override
-    public <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request) {
-        return begin(writes, request.timeoutMillis(), deadline -> requests.askLeader(request, deadline));
+    public <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request, OnHungDisk onHungDisk) {
+        return begin(writes, request.timeoutMillis(), deadline -> requests.askLeader(request, deadline, onHungDisk));
     }
 
     @Override

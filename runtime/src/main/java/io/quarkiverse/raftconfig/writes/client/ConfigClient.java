@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
@@ -82,18 +83,23 @@ public final class ConfigClient {
         node.addListener(watches);
     }
 
-    private ConfigClient(ConfigClient client, Executor answers) {
+    private ConfigClient(ConfigClient client, RetryingNodeClient nodeClient, Supplier<Executor> answers) {
         this.application = client.application;
-        this.nodeClient = client.nodeClient;
+        this.nodeClient = nodeClient;
         this.validator = client.validator;
         this.writer = client.writer;
         this.watches = client.watches;
-        this.answers = () -> answers;
+        this.answers = answers;
     }
 
     /** The same client, which gives its results to {@code executor}. */
     ConfigClient answeringOn(Executor executor) {
-        return new ConfigClient(this, executor);
+        return new ConfigClient(this, nodeClient, () -> executor);
+    }
+
+    /** The same client, whose calls {@link OnHungDisk#GIVE_UP}. For {@link #write}, the origin of the write decides. */
+    public ConfigClient forHttp() {
+        return new ConfigClient(this, nodeClient.with(OnHungDisk.GIVE_UP), answers);
     }
 
     /** For commands that change no property, and so pass no rules. */

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
@@ -139,6 +140,10 @@ public record Write(Origin origin, WriteKind kind, Cause intent, Transaction tra
         return new Write(origin, kind, intent, transaction.with(ofProperties, transaction.otherwise()),
                 all.stream().filter(it -> !RecordKind.isProperty(it.name())).toList(), schedule, trial, rights,
                 importSafeguards, options, choices, timeout);
+    }
+
+    public OnHungDisk onHungDisk() {
+        return origin == Origin.HTTP ? OnHungDisk.GIVE_UP : OnHungDisk.WAIT;
     }
 
     public boolean is(Option option) {

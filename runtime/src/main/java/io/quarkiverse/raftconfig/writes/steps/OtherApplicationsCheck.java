@@ -63,7 +63,8 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
     Uni<List<CodedViolation>> problems(Write write, WriteContext context) {
         return Uni.createFrom()
                 .completionStage(
-                        () -> checkResults(write.with(Write.Option.DRY_RUN), context, nodeClient.deadline(write.timeout())))
+                        () -> checkResults(write.with(Write.Option.DRY_RUN), context,
+                                nodeClient.deadline(write.timeout()).with(write.onHungDisk())))
                 .invoke(checkResults -> new UsageRules(validator, write, context, checkResults).checkKnown())
                 .replaceWith(List.<CodedViolation> of())
                 .onFailure(failure -> RejectedWrite.is(failure, RejectedWrite.Reason.REFUSED))

@@ -42,7 +42,7 @@ final class PendingWrite {
     PendingWrite(Write asked, RetryingNodeClient nodeClient) {
         this.asked = asked;
         this.write = asked;
-        this.deadline = nodeClient.deadline(asked.timeout());
+        this.deadline = nodeClient.deadline(asked.timeout()).with(asked.onHungDisk());
         this.others = nodeClient.thread().others();
     }
 

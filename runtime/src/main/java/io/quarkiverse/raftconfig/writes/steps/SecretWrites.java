@@ -66,7 +66,7 @@ final class SecretWrites {
         boolean isRequired = (write.is(Write.Option.SECRET) || node.status().reads(Features.NO_SECRET_DOWNGRADE))
                 && SecretEncryption.hasSecret(transaction, context.secrets(write)::isMarked);
         return encrypted(transaction, context.secrets(write)::isSecret, isRequired, deadline,
-                new Deadline(node, Math.min(meeting.atMillis(), halfAtMillis)))
+                new Deadline(node, Math.min(meeting.atMillis(), halfAtMillis), deadline.onHungDisk()))
                 .thenApply(encoded -> write.intent().kind() == Cause.Kind.UNDO ? withoutDowngrade(encoded, write, context)
                         : encoded);
     }

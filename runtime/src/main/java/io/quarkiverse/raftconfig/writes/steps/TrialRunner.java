@@ -74,7 +74,7 @@ final class TrialRunner {
         return secrets.encrypted(write.transaction().with(tried, List.of()), write, context, pending.deadline)
                 .thenCompose(values -> tryAndWrite(trial, values, pending, context.stored().revision(), () -> {
                     // The time of the trial does not count towards the timeout.
-                    pending.deadline = nodeClient.deadline(left);
+                    pending.deadline = nodeClient.deadline(left).with(write.onHungDisk());
                     return next.run(pending, context);
                 })).whenComplete((completed, failure) -> running.remove(trial));
     }

@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
@@ -230,7 +231,7 @@ public final class InMemoryNode extends UnusedNode {
     }
 
     @Override
-    public <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request) {
+    public <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request, OnHungDisk onHungDisk) {
         RequestFailure kind = failureOfLevel;
         if (kind != null) {
             return CompletableFuture.failedFuture(new RequestFailedException(kind, "told by the test"));

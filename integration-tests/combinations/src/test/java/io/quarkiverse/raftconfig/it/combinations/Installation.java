@@ -213,6 +213,11 @@ final class Installation {
         return cluster.rejecting(clock::execute);
     }
 
+    /** As {@link VirtualCluster#hangDisk}. */
+    Runnable hangDisk(WiredNode member) {
+        return cluster.hangDisk(new NodeId(member.id()));
+    }
+
     void crash(WiredNode member) {
         cluster.crash(new NodeId(member.id()));
     }

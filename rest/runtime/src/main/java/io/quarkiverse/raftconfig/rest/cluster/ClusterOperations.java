@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rest.access.Caller;
@@ -43,7 +44,9 @@ public final class ClusterOperations {
                 .recoverWithUni(() -> RequestWorkers.outcomeOf(node, () -> member.confirmedStatus(timeout.leftMillis()))
                         .map(now -> voter(to, now)))
                 .chain(voter -> RequestWorkers
-                        .outcomeOf(node, () -> member.askLeader(new PeerRequest.Transfer(timeout.leftMillis(), voter))))
+                        .outcomeOf(node,
+                                () -> member.askLeader(new PeerRequest.Transfer(timeout.leftMillis(), voter),
+                                        OnHungDisk.GIVE_UP)))
                 .map(done -> Responses.ok(Json.object().put("to", to.value()))));
     }
 
@@ -83,7 +86,9 @@ public final class ClusterOperations {
         call.throwIfInvalid();
         MemberNode member = MembershipOperations.requireMember(node);
         return Caller.of(call).audited("raise the feature level to " + level, RequestWorkers
-                .outcomeOf(node, () -> member.askLeader(new PeerRequest.RaiseFeatureLevel(timeout.leftMillis(), level)))
+                .outcomeOf(node,
+                        () -> member.askLeader(new PeerRequest.RaiseFeatureLevel(timeout.leftMillis(), level),
+                                OnHungDisk.GIVE_UP))
                 .map(done -> {
                     int now = member.status().featureLevel();
                     if (now > level) {

@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipRequest;
+import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -129,7 +130,9 @@ public final class MembershipOperations {
 
     private Uni<ResponseBuilder> change(MemberNode self, ApiCall call, MembershipRequest change, RequestTimeout timeout) {
         return RequestWorkers
-                .outcomeOf(node, () -> self.askLeader(new PeerRequest.ChangeMembership(timeout.leftMillis(), change)))
+                .outcomeOf(node,
+                        () -> self.askLeader(new PeerRequest.ChangeMembership(timeout.leftMillis(), change),
+                                OnHungDisk.GIVE_UP))
                 .map(changed -> done(change, changed.membershipIndex(), self.status()))
                 .onFailure(failure -> isOfKind(RequestFailure.OUTCOME_UNKNOWN, failure))
                 .recoverWithItem(failure -> timedOut(call, change, failure, self.status()));

@@ -55,8 +55,8 @@ public final class WebhookOperations {
     private WebhookOperations(Node node, ConfigClient client, WebhookSettings settings,
             @Nullable WebhookDispatcher dispatcher) {
         this.node = node;
-        this.client = client;
-        this.writer = new WebhookWriter(client);
+        this.client = client.forHttp();
+        this.writer = new WebhookWriter(this.client);
         this.settings = settings;
         this.dispatcher = dispatcher;
     }

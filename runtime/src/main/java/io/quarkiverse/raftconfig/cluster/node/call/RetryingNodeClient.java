@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
@@ -37,11 +38,23 @@ public final class RetryingNodeClient {
 
     private final Node node;
     private final CallingThread thread;
-    private final ClientSessions sessions = new ClientSessions();
+    private final ClientSessions sessions;
+    private final OnHungDisk onHungDisk;
 
     public RetryingNodeClient(Node node, CallingThread thread) {
+        this(node, thread, new ClientSessions(), OnHungDisk.WAIT);
+    }
+
+    private RetryingNodeClient(Node node, CallingThread thread, ClientSessions sessions, OnHungDisk onHungDisk) {
         this.node = node;
         this.thread = thread;
+        this.sessions = sessions;
+        this.onHungDisk = onHungDisk;
+    }
+
+    /** The same client, with this choice in each {@link #deadline}. */
+    public RetryingNodeClient with(OnHungDisk choice) {
+        return new RetryingNodeClient(node, thread, sessions, choice);
     }
 
     public Node node() {
@@ -53,7 +66,7 @@ public final class RetryingNodeClient {
     }
 
     public Deadline deadline(Duration timeout) {
-        return Deadline.after(node.limits().request(timeout), node);
+        return Deadline.after(node.limits().request(timeout), node).with(onHungDisk);
     }
 
     public CompletableFuture<PublishedState> reading(ReadOptions options) {
@@ -63,11 +76,11 @@ public final class RetryingNodeClient {
     /** @param deadline in place of the timeout in {@code options} */
     public CompletableFuture<PublishedState> reading(ReadOptions options, Deadline deadline) {
         CompletionStage<PublishedState> fresh = options.linearizable()
-                ? node.readLinearizable(deadline.leftMillis())
+                ? node.readLinearizable(deadline.leftMillis(), deadline.onHungDisk())
                 : CompletableFuture.completedFuture(node.state());
         return withApiFailure(
                 fresh.thenCompose(state -> state.revision() >= options.minRevision() ? CompletableFuture.completedFuture(state)
-                        : node.awaitRevision(options.minRevision(), deadline.leftMillis())));
+                        : node.awaitRevision(options.minRevision(), deadline.leftMillis(), deadline.onHungDisk())));
     }
 
     /** A linearizable read. On a follower, a member also checks {@code write}: see {@link FollowerNode#readForDryRun}. */
@@ -75,7 +88,7 @@ public final class RetryingNodeClient {
             Consumer<CombinedCheckResults> checkResults) {
         return withApiFailure(node instanceof FollowerNode follower
                 ? follower.readForDryRun(write, deadline.leftMillis(), checkResults)
-                : node.readLinearizable(deadline.leftMillis()));
+                : node.readLinearizable(deadline.leftMillis(), deadline.onHungDisk()));
     }
 
     /**
@@ -111,7 +124,7 @@ public final class RetryingNodeClient {
         }
         return withApiFailure(node instanceof FollowerNode follower
                 ? follower.propose(command, deadline.leftMillis(), checkResults)
-                : node.propose(command, deadline.leftMillis()));
+                : node.propose(command, deadline.leftMillis(), deadline.onHungDisk()));
     }
 
     /**
@@ -151,7 +164,7 @@ public final class RetryingNodeClient {
                     "this node is a follower, which can't raise the feature level. Send the write to a member");
         }
         long leftMillis = deadline.leftMillis();
-        return member.askLeader(new PeerRequest.RaiseFeatureLevel(leftMillis, level))
+        return member.askLeader(new PeerRequest.RaiseFeatureLevel(leftMillis, level), deadline.onHungDisk())
                 .toCompletableFuture()
                 .thenApply(done -> "")
                 .exceptionallyCompose(failure -> {

@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +38,7 @@ public final class LinearizableReads extends NodeComponent {
      *
      * @return completes when the state of this node may answer it
      */
-    CompletionStage<Void> begin(long deadlineMillis) {
+    CompletableFuture<Void> begin(long deadlineMillis) {
         CompletableFuture<Void> read = new CompletableFuture<>();
         open.add(read, deadlineMillis, "no leader has confirmed the read in time", reason -> end(read, reason));
         gathered.put(read, deadlineMillis);

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.cluster.node.request;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
 import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.node.membership.NodeMembership;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
@@ -33,31 +35,37 @@ public final class NodeRequests extends NodeComponent {
     private final LeaderCalls calls;
     private final LinearizableReads reads;
     private final MemberQueryService memberQueries;
+    private final HungDiskGate gate;
 
     /** @param status of this node, as any thread sees it */
-    public NodeRequests(SharedNodeServices services, NodeMembership membership, Supplier<MemberStatus> status) {
+    public NodeRequests(SharedNodeServices services, NodeMembership membership, Supplier<MemberStatus> status,
+            BooleanSupplier isDiskSilent) {
         super(services);
         this.status = status;
         this.service = new LeaderService(services, membership);
         this.calls = new LeaderCalls(services);
         this.reads = new LinearizableReads(services, calls, new ReadIndex());
         this.memberQueries = new MemberQueryService(services);
+        this.gate = new HungDiskGate(() -> isDiskSilent.getAsBoolean() && host.otherLeader() != null);
     }
 
     /** @param span the caller ends it */
-    public CompletionStage<Outcome> write(Command command, WriteTracer.Span span, long deadlineMillis) {
+    public CompletionStage<Outcome> write(Command command, WriteTracer.Span span, long deadlineMillis, OnHungDisk onHungDisk) {
         availability.mustServe();
         mustBeMember();
+        gate.admit(onHungDisk);
         return calls.ask(new WriteToLeader(services, command, span), deadlineMillis)
-                .thenCompose(result -> awaiter.untilIndex(host.isRemoved() ? 0 : result.index(), deadlineMillis)
+                .thenCompose(result -> gate
+                        .limitWait(awaiter.untilIndex(host.isRemoved() ? 0 : result.index(), deadlineMillis), onHungDisk)
                         .thenApply(reason -> result.outcome()));
     }
 
     /** Completes with a state that has every write that was acknowledged, by any node, before this call. */
-    public CompletionStage<PublishedState> read(long deadlineMillis) {
+    public CompletionStage<PublishedState> read(long deadlineMillis, OnHungDisk onHungDisk) {
         availability.mustServe();
         mustBeMember();
-        return confirm(deadlineMillis);
+        gate.admit(onHungDisk);
+        return gate.limitRead(reads.begin(deadlineMillis), onHungDisk).thenApply(confirmed -> applier.published());
     }
 
     /** As {@link #read}, also while this node rejects the reads of its callers. */
@@ -65,12 +73,12 @@ public final class NodeRequests extends NodeComponent {
         return reads.begin(deadlineMillis).thenApply(confirmed -> applier.published());
     }
 
-    public CompletionStage<PublishedState> awaitRevision(long revision, long deadlineMillis) {
+    public CompletionStage<PublishedState> awaitRevision(long revision, long deadlineMillis, OnHungDisk onHungDisk) {
         availability.mustServe();
         if (applier.published().revision() < revision) {
             mustBeMember();
         }
-        return awaiter.untilRevision(revision, deadlineMillis).thenApply(reason -> {
+        return gate.limitWait(awaiter.untilRevision(revision, deadlineMillis), onHungDisk).thenApply(reason -> {
             if (reason != null) {
                 throw new RequestFailedException(RequestFailure.NO_LEADER,
                         "this node did not reach the revision: " + reason);
@@ -85,13 +93,16 @@ public final class NodeRequests extends NodeComponent {
     }
 
     /** Completes when the status of this node shows the change too. */
-    public <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request, long deadlineMillis) {
+    public <R extends PeerResponse> CompletionStage<R> askLeader(PeerRequest.ToLeader<R> request, long deadlineMillis,
+            OnHungDisk onHungDisk) {
         availability.mustTakePart();
+        gate.admit(onHungDisk);
         return calls
                 .ask((leader, leftMillis) -> ask(leader, request.within(leftMillis), leftMillis, request.responseType()),
                         deadlineMillis)
-                .thenCompose(response -> awaiter
-                        .until(() -> host.isRemoved() || request.isShownBy(status.get(), response), deadlineMillis)
+                .thenCompose(response -> gate.limitWait(
+                        awaiter.until(() -> host.isRemoved() || request.isShownBy(status.get(), response), deadlineMillis),
+                        onHungDisk)
                         .thenApply(reason -> response));
     }
 
@@ -132,6 +143,12 @@ public final class NodeRequests extends NodeComponent {
     public void leaderChanged() {
         service.leaderChanged();
         tryAgain();
+        gate.update();
+    }
+
+    /** To be called when the disk does not answer any more, or does again. */
+    public void diskChanged() {
+        gate.update();
     }
 
     /** The cluster has removed this node: it does not receive what is decided from now on. */
