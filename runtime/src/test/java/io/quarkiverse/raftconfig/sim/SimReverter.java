@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Rollback;
@@ -84,10 +85,33 @@ final class SimReverter {
             Outcome known = outcomeOfKeyed;
             if (known == null) {
                 outcomeOfKeyed = outcome;
-            } else if (!unrepeated(known).equals(unrepeated(outcome))) {
+            } else if (!isRetryOf(known, outcome) && !isRetryOf(outcome, known)) {
                 throw new Violation("KnownOutcome", command + " was answered in two ways: " + known + ", " + outcome);
             }
         }
+    }
+
+    /**
+     * The state remembers no authors, so the outcome of a retry names its own caller. That differs if the first attempt was
+     * made before the feature level for names was raised.
+     */
+    private static boolean isRetryOf(Outcome first, Outcome retry) {
+        Outcome expected = unrepeated(first);
+        return expected.equals(unrepeated(retry)) || expected.equals(withoutAuthors(unrepeated(retry)));
+    }
+
+    private static Outcome withoutAuthors(Outcome outcome) {
+        return outcome instanceof Outcome.Applied applied
+                ? new Outcome.Applied(applied.revision(), applied.succeeded(),
+                        applied.results().stream().map(SimReverter::withoutAuthor).toList(), applied.repeated())
+                : outcome;
+    }
+
+    private static Outcome.Result withoutAuthor(Outcome.Result result) {
+        Property it = result.property();
+        return it == null ? result
+                : new Outcome.Result(result.name(), new Property(it.name(), it.value(), it.revision(), it.createdRevision(),
+                        it.version(), "", it.modifiedAt(), it.comment()), result.existed());
     }
 
     /** The same, whether it was done now or before. */
