@@ -4,7 +4,6 @@ import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 import io.quarkiverse.raftconfig.cluster.HostAndPort;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
@@ -16,46 +15,47 @@ import io.quarkiverse.raftconfig.properties.state.TokenScope;
  *
  * @param peerPort 0 if it is not known yet
  * @param profiles that are active
- * @param problems called with the name of each invalid setting and the reason
  */
 record FollowerSettingsValidator(RaftConfigSettings settings, int peerPort, PeerTls tls, List<String> profiles,
-        BiConsumer<String, String> problems) {
+        SettingProblems problems) {
 
     private static final int FOLLOWERS_MAX = 100_000;
 
     /** @param isBlank whether {@code follow} is there, but empty */
     void check(boolean isBlank) {
         if (isBlank) {
-            problem("follow", "is empty, or refers to an environment variable that is not set. Set it to the address of the "
-                    + "store, because without it this node would be a cluster of its own");
+            problems.add("follow",
+                    "is empty, or refers to an environment variable that is not set. Set it to the address of the "
+                            + "store, because without it this node would be a cluster of its own");
         }
         if (settings.follow().isPresent()) {
             checkFollower(ValidatedSettings.follow(settings));
         } else if (settings.followToken().isPresent() && !isBlank) {
-            problem("follow-token", "is set without " + key("follow") + ". Set the addresses of the nodes to follow there, or "
-                    + "remove the token: a member needs " + key("peer.secret"));
+            problems.add("follow-token",
+                    "is set without " + key("follow") + ". Set the addresses of the nodes to follow there, or "
+                            + "remove the token: a member needs " + key("peer.secret"));
         }
-        if (settings.follow().isEmpty() && ValidatedSettings.isBestEffort(settings)
-                && (settings.members().isPresent() || settings.join().isPresent()
-                        || settings.discovery().service().isPresent())) {
-            problem("startup.mode",
+        boolean namesPeers = settings.members().isPresent() || settings.join().isPresent()
+                || settings.discovery().service().isPresent();
+        if (settings.follow().isEmpty() && ValidatedSettings.isBestEffort(settings) && namesPeers) {
+            problems.add("startup.mode",
                     "is best-effort, which is for nodes that are not members. On a member, remove it. Otherwise set "
                             + key("follow") + ", and set " + key("members") + ", " + key("join") + " and "
-                            + key("discovery.service")
-                            + " to empty values");
+                            + key("discovery.service") + " to empty values");
         }
         checkPort();
         for (String prefix : settings.followers().write().orElse(List.of())) {
             if (PropertyName.problem(prefix.endsWith(".") ? prefix + "x" : prefix) != null) {
-                problem("followers.write", "has a prefix that no property name can begin with. Set the beginnings of names, up "
-                        + "to a dot, such as \"orders.\"");
+                problems.add("followers.write",
+                        "has a prefix that no property name can begin with. Set the beginnings of names, up "
+                                + "to a dot, such as \"orders.\"");
             }
         }
     }
 
     private void checkFollower(List<String> addresses) {
         if (!addresses.stream().allMatch(HostAndPort::isValid)) {
-            problem("follow", "must be a list of host:port, separated by commas, with the " + key("followers.port")
+            problems.add("follow", "must be a list of host:port, separated by commas, with the " + key("followers.port")
                     + " of each node. An IPv6 address is in brackets, and there is no id in front");
         }
         if (tls.applicationToken() != null) {
@@ -65,20 +65,22 @@ record FollowerSettingsValidator(RaftConfigSettings settings, int peerPort, Peer
         checkNotSet("join", settings.join());
         checkNotSet("discovery.service", settings.discovery().service());
         if (!tls.allowsFollowing() && settings.followToken().isEmpty()) {
-            problem("follow", "needs a proof that this node may follow. Set " + key("follow-token") + " to a token, which is "
-                    + "created " + TlsSettings.HOW_TO_CREATE + ". If this is the application of the members itself, set "
-                    + key("peer.secret") + " as they have it");
+            problems.add("follow",
+                    "needs a proof that this node may follow. Set " + key("follow-token") + " to a token, which is "
+                            + "created " + TlsSettings.HOW_TO_CREATE
+                            + ". If this is the application of the members itself, set "
+                            + key("peer.secret") + " as they have it");
         }
     }
 
     /** Otherwise the application would start without values that are stored for it. */
     private void checkScope(TokenScope scope) {
-        settings.application().filter(name -> !name.equals(scope.application())).ifPresent(name -> problem("follow-token",
+        settings.application().filter(name -> !name.equals(scope.application())).ifPresent(name -> problems.add("follow-token",
                 "is for the application " + scope.application() + ", but " + key("application") + " is "
                         + PropertyName.printable(name) + ". Use a token of that application, or remove " + key("application")));
         List<String> missing = profiles.stream().filter(profile -> !scope.has(profile)).toList();
         if (!missing.isEmpty()) {
-            problem("follow-token",
+            problems.add("follow-token",
                     "covers the profiles " + String.join(", ", scope.profiles()) + ", but not "
                             + PropertyName.shortened(missing, profile -> profile) + ". Create a token with POST /applications/"
                             + scope.application()
@@ -88,7 +90,7 @@ record FollowerSettingsValidator(RaftConfigSettings settings, int peerPort, Peer
 
     private void checkNotSet(String name, Optional<?> ofMember) {
         if (ofMember.isPresent()) {
-            problem("follow", "and " + key(name) + " are both set, but a follower is not a member. Remove " + key(name)
+            problems.add("follow", "and " + key(name) + " are both set, but a follower is not a member. Remove " + key(name)
                     + " to follow, or " + key("follow") + " to be a member");
         }
     }
@@ -96,32 +98,24 @@ record FollowerSettingsValidator(RaftConfigSettings settings, int peerPort, Peer
     private void checkPort() {
         RaftConfigSettings.Followers followers = settings.followers();
         int port = followers.port().orElse(0);
-        if (port < 0 || port > 65_535) {
-            problem("followers.port", "is \"" + port + "\"; allowed: a number from 0 to 65535");
-        } else if (port != 0 && port == peerPort && settings.follow().isEmpty()) {
-            problem("followers.port",
+        if (problems.range("followers.port", port, 0, 65_535) && port != 0 && port == peerPort && settings.follow().isEmpty()) {
+            problems.add("followers.port",
                     "is the same as " + key("peer.port") + ". Set another port: followers need one of their own");
         }
-        if (followers.max() < 1 || followers.max() > FOLLOWERS_MAX) {
-            problem("followers.max", "is \"" + followers.max() + "\"; allowed: a number from 1 to " + FOLLOWERS_MAX);
-        }
+        problems.range("followers.max", followers.max(), 1, FOLLOWERS_MAX);
         if (followers.host().isBlank()) {
-            problem("followers.host", "is empty; allowed: an address of this machine, or 0.0.0.0 for all");
+            problems.add("followers.host", "is empty; allowed: an address of this machine, or 0.0.0.0 for all");
         }
         if (followers.port().isPresent() && settings.followToken().isPresent()) {
-            problem("followers.port", "is set, but nobody follows a node that has only a " + key("follow-token")
+            problems.add("followers.port", "is set, but nobody follows a node that has only a " + key("follow-token")
                     + ". Remove the port, or set " + key("peer.secret") + " instead of the token");
         } else if (followers.port().isPresent() && !tls.allowsPeers()) {
-            problem("followers.port",
+            problems.add("followers.port",
                     "needs " + key("peer.secret") + ", by which followers recognize this node. Create it with: "
                             + "openssl rand -base64 32");
         } else if (followers.port().isPresent() && !followers.sharedToken() && !tls.hasCredentials()) {
-            problem("followers.shared-token",
+            problems.add("followers.shared-token",
                     "is false, which requires TLS, but this node has no secret or certificate. Set " + key("peer.secret"));
         }
-    }
-
-    private void problem(String name, String text) {
-        problems.accept(name, text);
     }
 }
