@@ -37,6 +37,8 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
@@ -263,7 +265,7 @@ class ArchitectureTest {
     @Test
     void nobodyInterruptsAnother() {
         // given those that wait for a stage on the caller's thread, or for a fold, and set its flag again
-        Set<String> noteTheirOwn = Set.of(ROOT + ".runtime.boot.EmbeddedNode", ROOT + ".runtime.boot.NodeStart",
+        Set<String> noteTheirOwn = Set.of(ROOT + ".runtime.boot.EmbeddedNode", ROOT + ".runtime.boot.StartWait",
                 ROOT + ".cluster.wire.VertxLoop",
                 ROOT + ".writes.client.BlockingConfigStore", ROOT + ".writes.client.BlockingWatch",
                 ROOT + ".cluster.disk.mapdb.JournaledVolume",
@@ -412,6 +414,12 @@ class ArchitectureTest {
         acyclic(ROOT).check(MAIN);
     }
 
+    /** So no part can look up another one in the class that builds them. */
+    @Test
+    void theStartHasNoCycleOfClasses() {
+        withoutCycleOfClasses(ours("runtime.boot")).check(MAIN);
+    }
+
     @Test
     void onlyTheDiskKnowsMapDb() {
         noClasses().that().resideOutsideOfPackage(ours("cluster.disk.mapdb"))
@@ -495,6 +503,9 @@ class ArchitectureTest {
         // String knows Locale, and Locale knows String.
         JavaClasses cyclic = new ClassFileImporter().importClasses(String.class, Locale.class);
         assertThatThrownBy(() -> acyclic("java").check(cyclic)).hasMessageContaining("Cycle");
+        // String knows StringBuilder, and StringBuilder knows String.
+        JavaClasses ofOnePackage = new ClassFileImporter().importClasses(String.class, StringBuilder.class);
+        assertThatThrownBy(() -> withoutCycleOfClasses("java.lang").check(ofOnePackage)).hasMessageContaining("Cycle");
     }
 
     private static ArchRule arrow(String name, List<String> allowed) {
@@ -526,6 +537,22 @@ class ArchitectureTest {
 
     private static ArchRule acyclic(String root) {
         return slices().matching(root + ".(**)").should().beFreeOfCycles();
+    }
+
+    /** A nested class counts as the class around it. */
+    private static ArchRule withoutCycleOfClasses(String packageName) {
+        return slices().assignedFrom(new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return type.getPackageName().equals(packageName) ? SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""))
+                        : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "the classes of " + packageName;
+            }
+        }).should().beFreeOfCycles();
     }
 
     private static ArchRule noJavaSerialization() {

@@ -21,9 +21,9 @@ import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.runtime.boot.ApplicationReadyPhase;
+import io.quarkiverse.raftconfig.runtime.boot.ApplicationStateProvider;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
-import io.quarkiverse.raftconfig.runtime.boot.SourceReadyPhase;
+import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.ShutdownEvent;
@@ -41,21 +41,21 @@ public class ConfigEvents {
 
     /** Runs after the application's own observers of the start. */
     void begin(@Observes @Priority(Integer.MAX_VALUE) StartupEvent started) {
-        EmbeddedNode node = RaftConfigHolder.runningOrNull();
-        if (node == null) {
+        StartSequence start = RaftConfigHolder.sequenceOrNull();
+        if (start == null) {
             return;
         }
-        ApplicationReadyPhase application = node.application();
-        SourceReadyPhase sourcePhase = application.sourcePhase();
+        EmbeddedNode node = start.node();
+        ApplicationStateProvider provider = start.sourceParts().state();
         // Fields may have missed what was applied after this state.
-        StateWithTrial first = sourcePhase.attempt().first();
-        application.startHasEnded();
+        StateWithTrial first = start.sourceParts().attempt().first();
+        start.startHasEnded();
         // Observers are code of the application.
         Executor workers = node.retryingOn(Arc.container().getExecutorService());
         // With startup.values, the application sees no changes, so it gets no events either.
-        List<ChangeNotifier> changes = !sourcePhase.values().areAll() ? List.of()
+        List<ChangeNotifier> changes = !provider.values().areAll() ? List.of()
                 : ObserverGroup.of(ConfigChanged.class, failures, new AnyProperty(), new AnyPrefix()).stream()
-                        .map(it -> new ChangeNotifier(it::notify, application.view(), first, workers, () -> ended))
+                        .map(it -> new ChangeNotifier(it::notify, start.view(), first, workers, () -> ended))
                         .toList();
         List<CoalescingTask> leaders = ObserverGroup.of(LeadershipChanged.class, failures).stream()
                 .map(it -> new CoalescingTask(notifierOfLeader(it), workers)).toList();
@@ -75,13 +75,13 @@ public class ConfigEvents {
             }
         };
         Consumer<StateWithTrial> afterParts = state -> {
-            var unused = application.components().update(state)
+            var unused = start.configParts().components().update(state)
                     .whenComplete((nothing, failure) -> changes.forEach(it -> it.update(state)));
         };
-        sourcePhase.afterEachChange(afterParts);
+        provider.afterEachChange(afterParts);
         node.node().addListener(listener);
         node.onNotifier(() -> {
-            afterParts.accept(sourcePhase.values().state().get());
+            afterParts.accept(provider.get());
             if (node.status() instanceof MemberStatus member) {
                 listener.leaderChanged(member.leader(), member.term());
             } else {

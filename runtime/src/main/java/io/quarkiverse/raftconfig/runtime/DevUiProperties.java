@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
+import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
@@ -31,8 +32,9 @@ import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 public class DevUiProperties {
     private static final WriteOptions OPTIONS = WriteOptions.DEFAULTS.withBy("Dev UI").awaitingBeans();
 
-    private final EmbeddedNode embedded = RaftConfigHolder.running();
-    private final List<String> profiles = embedded.application().build().profiles();
+    private final StartSequence start = RaftConfigHolder.sequence();
+    private final EmbeddedNode embedded = start.node();
+    private final List<String> profiles = start.build().profiles();
     private final boolean isFollower = embedded.node().isFollower();
     private final ConfigStore store;
     private final UsageReporter usageReporter;
@@ -147,7 +149,7 @@ public class DevUiProperties {
         Stream<String> overridden = winner.source() == null || winner.is(stored.name()) ? Stream.empty()
                 : Stream.of(
                         "The stored value is overridden by " + (winner.isReplicated() ? winner.name() : winner.source()) + ".");
-        Stream<String> rejected = embedded.application().components().rejections().stream()
+        Stream<String> rejected = start.configParts().components().rejections().stream()
                 .flatMap(it -> Stream.ofNullable(it.among(List.of(stored.name())))).map(RejectedValues::description)
                 .map(it -> "Rejected by " + it + ".");
         Stream<String> typo = Stream.ofNullable(usage.didYouMean()).map(it -> "Did you mean " + it + "?");

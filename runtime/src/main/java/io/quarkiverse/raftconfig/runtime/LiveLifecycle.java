@@ -12,7 +12,6 @@ import jakarta.interceptor.Interceptor;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-import io.quarkiverse.raftconfig.runtime.boot.ApplicationReadyPhase;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
@@ -33,22 +32,20 @@ public class LiveLifecycle {
     }
 
     void watchStart(@Observes @Priority(Integer.MIN_VALUE) StartupEvent event, RaftConfigBuildTimeConfig config) {
-        RaftConfigHolder
-                .ifRunning(node -> updates.startsOnThisThread(node.application().forBeans(), config.live().isPresent()));
+        RaftConfigHolder.ifRunning(start -> updates.startsOnThisThread(start.reloadEnvironment(), config.live().isPresent()));
     }
 
     /** After the scheduler has started. */
     void begin(@Observes @Priority(Interceptor.Priority.LIBRARY_BEFORE) StartupEvent event, RaftConfigBuildTimeConfig config) {
-        RaftConfigHolder.ifRunning(node -> {
-            ApplicationReadyPhase application = node.application();
-            updates.begin(application.forBeans(), config.makesLive(Live.MAPPINGS));
-            application.components().add(updates);
+        RaftConfigHolder.ifRunning(start -> {
+            updates.begin(start.reloadEnvironment(), config.makesLive(Live.MAPPINGS));
+            start.configParts().components().add(updates);
         });
     }
 
     /** Before {@link ConfigEvents}: if this fails, the start counts as failed. */
     void complete(@Observes @Priority(Integer.MAX_VALUE - 1) StartupEvent event) {
-        RaftConfigHolder.ifRunning(node -> updates.complete(!hasRandomPort()));
+        RaftConfigHolder.ifRunning(start -> updates.complete(!hasRandomPort()));
     }
 
     /** Such a port is not known yet. A client may have it in its address, and has always been created later. */

@@ -12,7 +12,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
-import io.quarkiverse.raftconfig.runtime.boot.ConfigReadyPhase;
+import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.smallrye.config.SmallRyeConfig;
@@ -31,7 +31,7 @@ record LiveValueSpec(String name, String type, boolean mapping, String defaultVa
      *
      * @throws RuntimeException if there was no valid value before, and there is none now
      */
-    LiveValue<?> in(ConfigReadyPhase application) {
+    LiveValue<?> in(StartSequence.ConfigParts application) {
         LiveValues values = application.liveValues();
         return with(application.classes(), values::mapping, type -> values.property(name, type, defaultOrNull()));
     }

@@ -3,7 +3,6 @@ package io.quarkiverse.raftconfig.runtime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -16,7 +15,7 @@ import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
-import io.quarkiverse.raftconfig.runtime.boot.SourceReadyPhase;
+import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
@@ -28,48 +27,53 @@ import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 public final class RaftConfigHolder {
     private static final long STALE_CHECK_MILLIS = 500;
 
-    private static @Nullable EmbeddedNode running;
+    private static @Nullable StartSequence running;
 
     private RaftConfigHolder() {
     }
 
-    public static synchronized void set(EmbeddedNode node) {
+    public static synchronized void set(StartSequence start) {
         if (running != null) {
             throw new IllegalStateException("a node is already running in this process");
         }
-        running = node;
+        running = start;
     }
 
-    /**
-     * @throws IllegalStateException if no node runs: while an AppCDS archive is created, or after the application has stopped
-     */
-    public static synchronized EmbeddedNode running() {
+    /** @throws IllegalStateException if no node runs: while an AppCDS archive is created, or after the stop */
+    public static synchronized StartSequence sequence() {
         if (running == null) {
             throw new IllegalStateException("no node of quarkus-raft-config is running in this process");
         }
         return running;
     }
 
-    static synchronized @Nullable EmbeddedNode runningOrNull() {
+    public static EmbeddedNode running() {
+        return sequence().node();
+    }
+
+    static synchronized @Nullable StartSequence sequenceOrNull() {
         return running;
     }
 
     /** Does nothing while an AppCDS archive is created: then no node runs. */
-    static void ifRunning(Consumer<EmbeddedNode> step) {
-        EmbeddedNode node = runningOrNull();
-        if (node != null) {
-            step.accept(node);
+    static void ifRunning(Consumer<StartSequence> step) {
+        StartSequence start = sequenceOrNull();
+        if (start != null) {
+            step.accept(start);
         }
     }
 
     /** Starts a job that only members have. Does nothing on a follower, or if no node runs. */
     public static void ifMember(Consumer<MemberNode> job) {
-        ifRunning(node -> node.role().ifMember(job));
+        StartSequence start = sequenceOrNull();
+        if (start != null && start.node().node() instanceof MemberNode member) {
+            job.accept(member);
+        }
     }
 
     /** False while an AppCDS archive is created. */
     public static boolean isRunning() {
-        return runningOrNull() != null;
+        return sequenceOrNull() != null;
     }
 
     public static RaftConfigSettings.Rights rights() {
@@ -83,7 +87,7 @@ public final class RaftConfigHolder {
 
     /** Empty also while an AppCDS archive is created. */
     public static Optional<String> adminPassword() {
-        return Optional.ofNullable(runningOrNull()).flatMap(node -> node.settings().adminPassword());
+        return Optional.ofNullable(sequenceOrNull()).flatMap(start -> start.node().settings().adminPassword());
     }
 
     public static Optional<String> storeName() {
@@ -122,7 +126,7 @@ public final class RaftConfigHolder {
 
     /** For extensions that read properties themselves. Only available once the configuration is complete. */
     public static LiveValues liveValues() {
-        return Objects.requireNonNull(running().configPhase(), "the configuration is not complete yet").liveValues();
+        return sequence().configParts().liveValues();
     }
 
     /**
@@ -155,18 +159,13 @@ public final class RaftConfigHolder {
 
     /** Stops the node, if one runs, within {@code shutdown.timeout}. Idempotent. */
     public static void stop() {
-        EmbeddedNode node;
+        StartSequence start;
         synchronized (RaftConfigHolder.class) {
-            node = running;
+            start = running;
             running = null;
         }
-        if (node != null) {
-            SourceReadyPhase sourcePhase = node.sourcePhase();
-            if (sourcePhase != null) {
-                sourcePhase.attempt().explainFailure();
-            }
-            node.startReporter().nodeStops();
-            node.close();
+        if (start != null) {
+            start.stop();
         }
     }
 }

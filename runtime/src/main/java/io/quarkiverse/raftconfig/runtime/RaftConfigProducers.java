@@ -24,17 +24,12 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.health.HealthDataSource;
 import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
-import io.quarkiverse.raftconfig.runtime.boot.ApplicationReadyPhase;
-import io.quarkiverse.raftconfig.runtime.boot.ConfigReadyPhase;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
 import io.quarkiverse.raftconfig.runtime.boot.FollowersPort;
 import io.quarkiverse.raftconfig.runtime.boot.QuarkusCallingThread;
+import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
-import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
-import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
-import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.BlockingConfigStore;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -71,14 +66,8 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    Schema schema() {
-        return application().sourcePhase().schema();
-    }
-
-    @Produces
-    @Singleton
     LocalValueChecks checks(Validator validator) {
-        return application().checks(validator);
+        return RaftConfigHolder.sequence().applicationParts().checks().create(validator);
     }
 
     @Produces
@@ -89,58 +78,38 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    PropertyUsageAnalyzer usageAnalyzer() {
-        return application().usageAnalyzer();
-    }
-
-    @Produces
-    @Singleton
-    OutdatedValueFinder outdatedValueFinder() {
-        return application().outdatedValueFinder();
-    }
-
-    @Produces
-    @Singleton
     UsageReporter usageReporter() {
-        return application().usageReporter();
+        return RaftConfigHolder.sequence().applicationParts().usage();
     }
 
     @Produces
     @Singleton
     ApplicationBuild build() {
-        return application().build();
+        return RaftConfigHolder.sequence().build();
     }
 
     @Produces
     @Singleton
     LiveComponentRegistry liveComponents() {
-        return application().components();
-    }
-
-    @Produces
-    @Singleton
-    OverrideResolver overrideResolver() {
-        return application().overrideResolver();
+        return config().components();
     }
 
     @Produces
     @Singleton
     CallingThread callingThread() {
         EmbeddedNode node = RaftConfigHolder.running();
-        return new QuarkusCallingThread(application().configPhase().classes(), application().configPhase().name(),
-                node.times(), node.node());
+        return new QuarkusCallingThread(config().classes(), config().name(), node.times(), node.node());
     }
 
     @Produces
     @Singleton
     ConfigClient client(LocalValueChecks checks, CallingThread thread) {
-        return application().client(checks, thread);
+        return RaftConfigHolder.running().createClient(checks, thread, config().components());
     }
 
     /** From the start on, the writes of followers must leave this application able to start. */
     void checkWritesOfFollowers(@Observes StartupEvent started, Instance<ConfigClient> client) {
-        EmbeddedNode embedded = RaftConfigHolder.runningOrNull();
-        FollowersPort port = embedded == null ? null : embedded.followersPort();
+        FollowersPort port = RaftConfigHolder.isRunning() ? RaftConfigHolder.running().followersPort() : null;
         if (port != null) {
             port.writer().set(client.get().writer());
         }
@@ -166,16 +135,15 @@ public class RaftConfigProducers {
     @SuppressWarnings("unchecked")
     <T> LiveValue<T> liveValue(InjectionPoint point) {
         LiveValueSpec live = LiveValueSpec.of(point);
-        EmbeddedNode node = RaftConfigHolder.runningOrNull();
-        ConfigReadyPhase configPhase = node == null ? null : node.configPhase();
-        return (LiveValue<T>) (configPhase == null ? new LiveValueSpec.Lazy<>(() -> live.in(application().configPhase()))
-                : live.in(configPhase));
+        StartSequence start = RaftConfigHolder.sequenceOrNull();
+        boolean isEarly = start == null || !start.hasCompleteConfig();
+        return (LiveValue<T>) (isEarly ? new LiveValueSpec.Lazy<>(() -> live.in(config())) : live.in(config()));
     }
 
     @Produces
     @ApplicationScoped
     ApplicationView view() {
-        return application().view();
+        return RaftConfigHolder.sequence().view();
     }
 
     @Produces
@@ -190,7 +158,7 @@ public class RaftConfigProducers {
         return new UniConfigStore(client);
     }
 
-    private static ApplicationReadyPhase application() {
-        return RaftConfigHolder.running().application();
+    private static StartSequence.ConfigParts config() {
+        return RaftConfigHolder.sequence().configParts();
     }
 }

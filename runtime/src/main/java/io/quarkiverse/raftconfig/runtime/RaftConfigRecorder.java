@@ -3,7 +3,6 @@ package io.quarkiverse.raftconfig.runtime;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -17,12 +16,12 @@ import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.answer.TrialHealthMonitor;
-import io.quarkiverse.raftconfig.runtime.boot.ApplicationReadyPhase;
-import io.quarkiverse.raftconfig.runtime.boot.ConfigReadyPhase;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
 import io.quarkiverse.raftconfig.runtime.boot.MappingValidator;
+import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.telemetry.NodeMetrics;
 import io.quarkiverse.raftconfig.runtime.telemetry.WriteSpans;
 import io.quarkiverse.raftconfig.runtime.trial.HttpRequestObserver;
@@ -83,36 +82,32 @@ public class RaftConfigRecorder {
 
     /** Recorded before {@link #configurationIsComplete}, which finds the names to which these refer. */
     public void loginReads(List<String> globs) {
-        RaftConfigHolder.ifRunning(node -> node.nameRules().restrictLogin(globs));
+        RaftConfigHolder.ifRunning(start -> start.node().nameRules().restrictLogin(globs));
     }
 
     /** Recorded at run time init: from now on the application's configuration is complete. */
     public void configurationIsComplete() {
         // This thread has the right class loader. The thread that first uses a bean may have another one.
-        RaftConfigHolder.ifRunning(node -> node.enter(ConfigReadyPhase.of(Objects.requireNonNull(node.sourcePhase()),
-                ConfigProvider.getConfig().unwrap(SmallRyeConfig.class), Thread.currentThread().getContextClassLoader(),
-                VALIDATOR)));
+        RaftConfigHolder.ifRunning(start -> start.configIsComplete(ConfigProvider.getConfig().unwrap(SmallRyeConfig.class),
+                Thread.currentThread().getContextClassLoader(), VALIDATOR));
     }
 
     /** Recorded after the configuration is complete, for an application with only the core. */
     public void warnIfAlone() {
-        RaftConfigHolder.ifRunning(node -> Objects.requireNonNull(node.configPhase()).settingWarnings().warnIfAlone());
+        RaftConfigHolder.ifRunning(start -> start.configParts().warnings().warnIfAlone());
     }
 
     /** Recorded after the configuration is complete: from now on, other nodes can ask this application about new values. */
     public void checksValues() {
-        RaftConfigHolder.ifRunning(node -> {
-            ApplicationReadyPhase running = ApplicationReadyPhase.of(Objects.requireNonNull(node.configPhase()));
-            node.enter(running);
-            if (node.settings().launchMode() == LaunchMode.DEVELOPMENT && node.settings().hasPrivateStore()) {
-                running.warnOfOverriddenFiles();
-            }
+        RaftConfigHolder.ifRunning(start -> {
+            start.analyzeApplication();
+            EmbeddedNode node = start.node();
             Executor others = task -> Arc.container().instance(CallingThread.class).get().others().execute(task);
-            TrialHealthMonitor monitor = running.sourcePhase().values().areAll()
-                    ? TrialHealthMonitor.ofApplication(others, running.configPhase().liveValues(), node::stopping,
+            TrialHealthMonitor monitor = start.sourceParts().state().values().areAll()
+                    ? TrialHealthMonitor.ofApplication(others, start.configParts().liveValues(), node::stopping,
                             node.node().limits())
                     : null;
-            running.answerOtherNodes(running.localApplication(() -> Arc.container().instance(LocalValueChecks.class).get(),
+            start.answerOtherNodes(start.localApplication(() -> Arc.container().instance(LocalValueChecks.class).get(),
                     others, monitor));
         });
     }
@@ -123,7 +118,7 @@ public class RaftConfigRecorder {
      */
     public void liveValue(String name, String type, boolean mapping, String defaultValue) {
         LiveValueSpec live = new LiveValueSpec(name, type, mapping, defaultValue);
-        require(name, type, () -> RaftConfigHolder.ifRunning(node -> live.in(Objects.requireNonNull(node.configPhase()))));
+        require(name, type, () -> RaftConfigHolder.ifRunning(start -> live.in(start.configParts())));
     }
 
     /** As {@link #liveValue}, for an application that was built without a node. */
@@ -150,22 +145,22 @@ public class RaftConfigRecorder {
         SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
         boolean isDefault = config.getConfigValue(RaftConfigSettings.key("health.readiness"))
                 .getConfigSourceOrdinal() == Integer.MIN_VALUE;
-        if (isDefault && config.getOptionalValue("KUBERNETES_SERVICE_HOST", String.class).isPresent()) {
-            RaftConfigHolder.ifRunning(node -> {
-                if (node.settings().launchMode() == LaunchMode.NORMAL && node.settings().application().isEmpty()) {
-                    RaftConfigLog.LOG.readinessNeedsLeader();
-                }
-            });
-        }
+        boolean needsWarning = isDefault && config.getOptionalValue("KUBERNETES_SERVICE_HOST", String.class).isPresent();
+        RaftConfigHolder.ifRunning(start -> {
+            ValidatedSettings settings = start.node().settings();
+            if (needsWarning && settings.launchMode() == LaunchMode.NORMAL && settings.application().isEmpty()) {
+                RaftConfigLog.LOG.readinessNeedsLeader();
+            }
+        });
     }
 
     public Consumer<MetricsFactory> metrics() {
-        return factory -> RaftConfigHolder.ifRunning(node -> new NodeMetrics(node, factory).register());
+        return factory -> RaftConfigHolder.ifRunning(start -> new NodeMetrics(start, factory).register());
     }
 
     /** Shows writes in the application's traces. To be recorded only with OpenTelemetry. */
     public void traces() {
-        RaftConfigHolder.ifRunning(node -> node.times().traceWith(WriteSpans.ofApplication(node)));
+        RaftConfigHolder.ifRunning(start -> start.node().times().traceWith(WriteSpans.ofApplication(start.node())));
     }
 
     public ShutdownListener shutdownListener() {
@@ -179,17 +174,17 @@ public class RaftConfigRecorder {
     private static final class StopListener implements ShutdownListener {
         @Override
         public void preShutdown(ShutdownNotification notification) {
-            EmbeddedNode node = RaftConfigHolder.runningOrNull();
-            if (node == null) {
+            StartSequence start = RaftConfigHolder.sequenceOrNull();
+            if (start == null) {
                 notification.done();
             } else {
-                node.applicationStops(notification::done);
+                start.applicationStops(notification::done);
             }
         }
 
         @Override
         public void shutdown(ShutdownNotification notification) {
-            RaftConfigHolder.ifRunning(EmbeddedNode::endWatchesAndTrials);
+            RaftConfigHolder.ifRunning(start -> start.node().endWatchesAndTrials());
             notification.done();
         }
     }

@@ -5,8 +5,7 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InvocationContext;
 
-import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
-import io.quarkiverse.raftconfig.runtime.boot.SourceReadyPhase;
+import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.smallrye.mutiny.unchecked.Unchecked;
 
 /** Hides the replicated values from the calling thread while the method runs. */
@@ -16,8 +15,8 @@ import io.smallrye.mutiny.unchecked.Unchecked;
 public class WithoutReplicatedValuesInterceptor {
     @AroundInvoke
     Object aroundInvoke(InvocationContext method) throws Exception {
-        EmbeddedNode node = RaftConfigHolder.runningOrNull();
-        SourceReadyPhase sourcePhase = node == null ? null : node.sourcePhase();
-        return sourcePhase == null ? method.proceed() : sourcePhase.source().without(Unchecked.supplier(method::proceed));
+        StartSequence start = RaftConfigHolder.sequenceOrNull();
+        return start == null || !start.hasSource() ? method.proceed()
+                : start.sourceParts().source().without(Unchecked.supplier(method::proceed));
     }
 }

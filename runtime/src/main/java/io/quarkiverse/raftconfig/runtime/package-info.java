@@ -2,7 +2,7 @@
  * Group 5 of 5: connects the node to Quarkus and the application. Start reading at {@link RaftConfigSourceFactory}, which
  * starts the node before any bean exists.
  * <ul>
- * <li>{@code boot} starts and stops the node;
+ * <li>{@code boot} builds the parts in the order of the start, and stops them;
  * <li>{@code settings} reads the settings of this extension;
  * <li>{@code source} is the config source;
  * <li>{@code schema} has what the application declares, and checks values against it;
@@ -13,7 +13,7 @@
  * <li>{@code telemetry} has metrics and traces;
  * <li>{@code platform} gives new values to other extensions, and is the only package that knows their insides.
  * </ul>
- * This package puts the parts together, and its subpackages don't use it. Other modules find the node through
+ * Quarkus calls this package, and its subpackages don't use it. Other modules find the node through
  * {@link RaftConfigHolder}.
  */
 @NullMarked

@@ -58,7 +58,7 @@ import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.runtime.Startup;
@@ -86,7 +86,7 @@ class ConfigScopedTest {
     @Inject
     LiveComponentRegistry components;
     @Inject
-    PropertyUsageAnalyzer usageAnalyzer;
+    UsageReporter usage;
     @Inject
     Pair pair;
     @Inject
@@ -144,7 +144,7 @@ class ConfigScopedTest {
                 "ways.part", "dependent", "terms.carrier", "courier", "terms.fees.eu", "euro").forEach((name, value) -> {
                     write(name, value);
                     assertThat(ways.all()).as(name).contains(value);
-                    assertThat(usageAnalyzer.effect(name)).as(name).isEqualTo(ChangeEffect.LIVE);
+                    assertThat(usage.usageAnalyzer().effect(name)).as(name).isEqualTo(ChangeEffect.LIVE);
                 });
         write("ways.list[1]", "second");
         assertThat(ways.all()).contains("[first, second]");

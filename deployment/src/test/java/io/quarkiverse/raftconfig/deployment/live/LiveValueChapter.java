@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkiverse.raftconfig.testing.Chapter;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.Unremovable;
@@ -47,7 +47,7 @@ public class LiveValueChapter {
     ConfigSnapshot snapshot;
 
     @Inject
-    PropertyUsageAnalyzer usageAnalyzer;
+    UsageReporter usage;
 
     @Test
     void aPropertyIsWhatTheWholeConfigurationSays() {
@@ -117,7 +117,7 @@ public class LiveValueChapter {
     @Test
     void whoWritesIsToldThatItIsLive() {
         for (String name : List.of("shop.discount", "terms.discount")) {
-            assertThat(usageAnalyzer.effect(name)).as(name).isEqualTo(ChangeEffect.LIVE);
+            assertThat(usage.usageAnalyzer().effect(name)).as(name).isEqualTo(ChangeEffect.LIVE);
         }
     }
 

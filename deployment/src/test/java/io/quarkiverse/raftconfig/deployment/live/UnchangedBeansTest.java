@@ -49,8 +49,7 @@ import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
-import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
 import io.quarkus.arc.All;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ClientProxy;
@@ -77,9 +76,7 @@ class UnchangedBeansTest {
     @Inject
     ReloadScheduler updates;
     @Inject
-    PropertyUsageAnalyzer usageAnalyzer;
-    @Inject
-    OutdatedValueFinder outdatedValueFinder;
+    UsageReporter usage;
     @Inject
     Greeter greeter;
     @Inject
@@ -143,8 +140,8 @@ class UnchangedBeansTest {
         assertThat(lender.word()).isEqualTo("old");
         assertThat(lease.isClosed()).isFalse();
         assertThat(excluded.word()).isEqualTo("old");
-        assertThat(usageAnalyzer.effect("owned")).isEqualTo(ChangeEffect.RESTART);
-        assertThat(outdatedValueFinder.find("owned"::equals)).containsOnlyKeys("owned");
+        assertThat(usage.usageAnalyzer().effect("owned")).isEqualTo(ChangeEffect.RESTART);
+        assertThat(usage.outdatedValueFinder().find("owned"::equals)).containsOnlyKeys("owned");
         write(Changes.none().remove("owned"));
     }
 
@@ -166,9 +163,9 @@ class UnchangedBeansTest {
         write(Changes.none().put("ordinary", "new").put("suffix", "!"));
 
         assertThat(ordinary.word()).isEqualTo("new!");
-        assertThat(usageAnalyzer.effect("ordinary")).isEqualTo(ChangeEffect.LIVE);
-        assertThat(usageAnalyzer.effect("suffix")).isEqualTo(ChangeEffect.LIVE);
-        assertThat(outdatedValueFinder.find(List.of("ordinary", "suffix")::contains)).isEmpty();
+        assertThat(usage.usageAnalyzer().effect("ordinary")).isEqualTo(ChangeEffect.LIVE);
+        assertThat(usage.usageAnalyzer().effect("suffix")).isEqualTo(ChangeEffect.LIVE);
+        assertThat(usage.outdatedValueFinder().find(List.of("ordinary", "suffix")::contains)).isEmpty();
     }
 
     @Test
@@ -176,7 +173,7 @@ class UnchangedBeansTest {
         write(Changes.none().put("subscribed", "new"));
 
         assertThat(subscribed.orders().get()).isEqualTo("new");
-        assertThat(outdatedValueFinder.find("subscribed"::equals)).containsOnlyKeys("subscribed");
+        assertThat(usage.outdatedValueFinder().find("subscribed"::equals)).containsOnlyKeys("subscribed");
         write(Changes.none().remove("subscribed"));
     }
 
@@ -188,9 +185,9 @@ class UnchangedBeansTest {
 
         assertThat(greeter.greet()).isEqualTo("HELLO");
         assertThat(counter.next()).isEqualTo("hi 2");
-        assertThat(usageAnalyzer.effect("greeting")).isEqualTo(ChangeEffect.LIVE);
-        assertThat(usageAnalyzer.effect("counted")).isEqualTo(ChangeEffect.RESTART);
-        assertThat(outdatedValueFinder.find(name -> true)).containsOnlyKeys("counted");
+        assertThat(usage.usageAnalyzer().effect("greeting")).isEqualTo(ChangeEffect.LIVE);
+        assertThat(usage.usageAnalyzer().effect("counted")).isEqualTo(ChangeEffect.RESTART);
+        assertThat(usage.outdatedValueFinder().find(name -> true)).containsOnlyKeys("counted");
     }
 
     @Test
@@ -200,8 +197,8 @@ class UnchangedBeansTest {
         assertThat(delivery.days()).isEqualTo(5);
         assertThat(delivery.carriers()).contains(List.of("post"));
         assertThat(promise.text()).isEqualTo("within 5 days");
-        assertThat(usageAnalyzer.effect("delivery.days")).isEqualTo(ChangeEffect.LIVE);
-        assertThat(outdatedValueFinder.find(name -> name.startsWith("delivery"))).isEmpty();
+        assertThat(usage.usageAnalyzer().effect("delivery.days")).isEqualTo(ChangeEffect.LIVE);
+        assertThat(usage.outdatedValueFinder().find(name -> name.startsWith("delivery"))).isEmpty();
     }
 
     /** Without the setting, the application would have started too. */

@@ -9,6 +9,10 @@ import io.quarkiverse.raftconfig.raft.Role;
 public sealed interface NodeStatus permits MemberStatus, FollowerStatus {
     NodeIdentity identity();
 
+    default String nodeName() {
+        return identity().nodeId().value();
+    }
+
     /** {@link Role#OBSERVER} on a follower. {@link Role#FOLLOWER} is a member that does not lead. */
     Role role();
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -21,26 +22,39 @@ import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
+import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 
 /**
  * Provides the current {@link StateWithTrial} of this node, and notifies listeners when a write or a trial changes it.
  * Thread-safe.
  */
-final class ApplicationStateProvider {
+public final class ApplicationStateProvider implements Supplier<StateWithTrial> {
     private final Node node;
     private final SecretEncryption encryption;
     private final Executor notifier;
+    private final StartupValues values;
     private final TrialOverlay tried = new TrialOverlay();
     private final List<Consumer<StateWithTrial>> listeners = new CopyOnWriteArrayList<>();
 
-    /** @param notifier on which the node calls its listeners */
-    ApplicationStateProvider(Node node, SecretEncryption encryption, Executor notifier) {
+    /** @throws ConfigurationException if {@code startupValues} names a revision that this node does not have */
+    ApplicationStateProvider(Node node, SecretEncryption encryption, Executor notifier, String startupValues) {
         this.node = node;
         this.encryption = encryption;
         this.notifier = notifier;
+        this.values = StartupValues.of(startupValues, this::now);
     }
 
-    StateWithTrial now() {
+    public StartupValues values() {
+        return values;
+    }
+
+    /** What the application sees: the current state, unless {@code startup.values} says otherwise. */
+    @Override
+    public StateWithTrial get() {
+        return values.state().get();
+    }
+
+    private StateWithTrial now() {
         return tried.of(stored());
     }
 
@@ -49,7 +63,10 @@ final class ApplicationStateProvider {
     }
 
     /** @param listener gets what the application sees after each change, on the notifier thread */
-    void addListener(Consumer<StateWithTrial> listener) {
+    public void afterEachChange(Consumer<StateWithTrial> listener) {
+        if (!values.areAll()) {
+            return;
+        }
         listeners.add(listener);
         node.addListener(new NodeListener() {
             @Override
@@ -60,11 +77,11 @@ final class ApplicationStateProvider {
     }
 
     /** See {@link io.quarkiverse.raftconfig.cluster.ask.QueryableApplication#tries}. */
-    void tries(FeedFrame.@Nullable Try values) {
-        if (values == null || values.changes() == null) {
+    void tries(FeedFrame.@Nullable Try trial) {
+        if (trial == null || trial.changes() == null) {
             tried.end(stored());
-        } else if (CommandCodec.decode(values.changes().toArray()) instanceof Transaction transaction) {
-            tried.begin(transaction.changes().stream().flatMap(this::clear).toList(), values.revision(), stored());
+        } else if (CommandCodec.decode(trial.changes().toArray()) instanceof Transaction transaction) {
+            tried.begin(transaction.changes().stream().flatMap(this::clear).toList(), trial.revision(), stored());
         }
         notifier.execute(() -> {
             StateWithTrial now = now();

@@ -4,11 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
 import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 
 /** Reports the outdated values and failed beans of a follower to the members, which can't ask thousands of followers. */
 final class ConditionReporter {
@@ -20,44 +23,45 @@ final class ConditionReporter {
     /** The interval of reports while a value is outdated: the application may read the new value at any time. */
     private static final Duration WHILE_OUTDATED = Duration.ofSeconds(30);
 
-    private final ApplicationReadyPhase application;
-    private final EmbeddedNode embedded;
     private final FollowerNode follower;
-    private final Executor workers;
+    private final Supplier<BuildInstances> condition;
+    private final LiveComponentRegistry components;
+    private final BiConsumer<Duration, Runnable> later;
     private final AtomicBoolean isDueSoon = new AtomicBoolean();
     private final AtomicBoolean isDueLater = new AtomicBoolean();
     private volatile List<RejectedValues> reportedFailures = List.of();
 
-    ConditionReporter(ApplicationReadyPhase application, FollowerNode follower) {
-        this.application = application;
-        this.embedded = application.sourcePhase().embedded();
+    ConditionReporter(FollowerNode follower, Supplier<BuildInstances> condition, LiveComponentRegistry components,
+            BiConsumer<Duration, Runnable> later) {
         this.follower = follower;
-        this.workers = follower.workers();
+        this.condition = condition;
+        this.components = components;
+        this.later = later;
     }
 
     /** Reports until the node stops. */
-    void start() {
-        if (application.sourcePhase().values().areAll()) {
-            application.sourcePhase().afterEachChange(state -> reportAfter(AFTER_CHANGE, isDueSoon));
-            embedded.onNotifier(() -> reportAfter(AFTER_CHANGE, isDueSoon));
+    void start(ApplicationStateProvider state, Executor notifier) {
+        if (state.values().areAll()) {
+            state.afterEachChange(after -> reportAfter(AFTER_CHANGE, isDueSoon));
+            notifier.execute(() -> reportAfter(AFTER_CHANGE, isDueSoon));
             pollFailures();
         } else {
             // The application sees no changes, so one report is enough.
-            NodeEventLoop.unlessStopped(() -> follower.reportCondition(application.condition()));
+            NodeEventLoop.unlessStopped(() -> follower.reportCondition(condition.get()));
         }
     }
 
     private void pollFailures() {
         onWorkerAfter(FAILURES_INTERVAL, () -> {
             pollFailures();
-            if (!application.components().rejections().equals(reportedFailures)) {
+            if (!components.rejections().equals(reportedFailures)) {
                 report();
             }
         });
     }
 
     private void onWorkerAfter(Duration delay, Runnable task) {
-        NodeEventLoop.unlessStopped(() -> embedded.later(delay, () -> workers.execute(task)));
+        NodeEventLoop.unlessStopped(() -> later.accept(delay, () -> follower.workers().execute(task)));
     }
 
     private void reportAfter(Duration delay, AtomicBoolean isDue) {
@@ -66,18 +70,17 @@ final class ConditionReporter {
                 isDue.set(false);
                 // Whether a bean has failed is only known when all beans have got the change.
                 NodeEventLoop.unlessStopped(() -> {
-                    var unused = application.components().catchUp().whenCompleteAsync((done, failure) -> report(),
-                            workers);
+                    var unused = components.catchUp().whenCompleteAsync((done, failure) -> report(), follower.workers());
                 });
             });
         }
     }
 
     private synchronized void report() {
-        reportedFailures = application.components().rejections();
-        BuildInstances condition = application.condition();
-        NodeEventLoop.unlessStopped(() -> follower.reportCondition(condition));
-        if (condition.outdated().instances() > 0) {
+        reportedFailures = components.rejections();
+        BuildInstances now = condition.get();
+        NodeEventLoop.unlessStopped(() -> follower.reportCondition(now));
+        if (now.outdated().instances() > 0) {
             reportAfter(WHILE_OUTDATED, isDueLater);
         }
     }

@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.runtime.boot;
 
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.time.Duration;
+import java.util.concurrent.Executor;
 
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
@@ -10,9 +10,9 @@ import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 
 /** Degrades a member whose data directory was deleted. A write would notice that too, but an idle member must report it. */
-record DataDirectoryWatch(EmbeddedNode embedded, RaftNode member, RaftStore store) {
+record DataDirectoryWatch(RaftNode member, RaftStore store, NodeEventLoop loop, Executor files) {
 
-    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final long INTERVAL_MILLIS = 2_000;
 
     /** Checks until the node stops or a file is missing. */
     void start() {
@@ -20,7 +20,7 @@ record DataDirectoryWatch(EmbeddedNode embedded, RaftNode member, RaftStore stor
     }
 
     private void checkLater(boolean hasMissedFile) {
-        NodeEventLoop.unlessStopped(() -> embedded.later(INTERVAL, () -> embedded.onFileThread(() -> check(hasMissedFile))));
+        NodeEventLoop.unlessStopped(() -> loop.schedule(INTERVAL_MILLIS, () -> files.execute(() -> check(hasMissedFile))));
     }
 
     /** A file must be missing twice, because the store may just have replaced its snapshot. */
@@ -35,7 +35,7 @@ record DataDirectoryWatch(EmbeddedNode embedded, RaftNode member, RaftStore stor
             }
             missesFile = true;
         } catch (IOException e) {
-            RaftConfigLog.LOG.debugf(e, "The data directory of node %s could not be checked", embedded.id());
+            RaftConfigLog.LOG.debugf(e, "The data directory of node %s could not be checked", member.status().nodeName());
         }
         checkLater(missesFile);
     }

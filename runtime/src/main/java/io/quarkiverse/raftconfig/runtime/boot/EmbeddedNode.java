@@ -10,7 +10,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
+import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
@@ -23,44 +26,38 @@ import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
+import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
 /** The node that runs inside this application, with its threads, data directory and port. Thread-safe. */
 public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private final ValidatedSettings settings;
     private final NodeResources resources;
-    private final NodeRole role;
     private final Node node;
     private final SecretEncryption encryption;
     private final LoopMonitor monitor;
-    private final StartReporter startReporter;
     private final WorkTimeMetrics times;
     private final @Nullable FileCredentials certificates;
     private volatile @Nullable ConfigClient client;
     private volatile @Nullable FollowersPort followersPort;
     private volatile LastStartOutcome lastStart = LastStartOutcome.in(null);
-    private volatile @Nullable StartPhase phase;
     private volatile boolean stopping;
     private volatile boolean settled;
 
-    EmbeddedNode(ValidatedSettings settings, NodeResources resources, NodeRole role, SecretEncryption encryption,
+    EmbeddedNode(ValidatedSettings settings, NodeResources resources, Node node, SecretEncryption encryption,
             WorkTimeMetrics times, @Nullable FileCredentials certificates) {
         this.settings = settings;
         this.resources = resources;
-        this.role = role;
-        this.node = role.node();
+        this.node = node;
         this.encryption = encryption;
         this.times = times;
         this.certificates = certificates;
         this.monitor = new LoopMonitor(resources.loop());
-        this.startReporter = new StartReporter(this);
         node.caughtUp().thenRun(() -> settled = true);
-    }
-
-    public NodeRole role() {
-        return role;
     }
 
     public Node node() {
@@ -93,10 +90,6 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
         return settings;
     }
 
-    String id() {
-        return node.status().identity().nodeId().value();
-    }
-
     /** The application is about to read its configuration. Unless {@link StartAttempt#succeeded} follows, it has failed. */
     void applicationBegins(LastStartOutcome last) {
         lastStart = last;
@@ -107,39 +100,8 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
         return lastStart;
     }
 
-    public StartReporter startReporter() {
-        return startReporter;
-    }
-
-    public void enter(StartPhase next) {
-        phase = next;
-        if (next instanceof ConfigReadyPhase configPhase) {
-            resources.useClassLoader(configPhase.classes());
-        }
-    }
-
-    /** Null before that phase. */
-    public @Nullable SourceReadyPhase sourcePhase() {
-        if (phase instanceof SourceReadyPhase sourcePhase) {
-            return sourcePhase;
-        }
-        ConfigReadyPhase configPhase = configPhase();
-        return configPhase == null ? null : configPhase.sourcePhase();
-    }
-
-    /** Null before that phase. */
-    public @Nullable ConfigReadyPhase configPhase() {
-        StartPhase now = phase;
-        return now instanceof ApplicationReadyPhase running ? running.configPhase()
-                : now instanceof ConfigReadyPhase configPhase ? configPhase : null;
-    }
-
-    /** @throws IllegalStateException before that phase */
-    public ApplicationReadyPhase application() {
-        if (phase instanceof ApplicationReadyPhase running) {
-            return running;
-        }
-        throw new IllegalStateException("the configuration of the application is not complete yet");
+    void useClassLoader(ClassLoader application) {
+        resources.useClassLoader(application);
     }
 
     /** Drops {@code task} if the node has stopped. */
@@ -152,28 +114,36 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
         NodeEventLoop.unlessStopped(() -> resources.executors().files().execute(task));
     }
 
-    /**
-     * The application begins to stop: the node is no longer ready. If the cluster would lose its majority, the stop waits as
-     * long as {@code shutdown.majority-timeout} allows. Then the followers of this node move to other sources.
-     *
-     * @param goOn continues the stop; called once, on any thread
-     */
-    public void applicationStops(Runnable goOn) {
+    /** The application begins to stop: the node is no longer ready. */
+    void beginStop() {
         // First, so that the writers are asked to retry, and don't get a trial that has lost this instance.
         ConfigClient current = client;
         if (current != null) {
             current.endTrials();
         }
         stopping = true;
-        startReporter.applicationStops();
-        FollowersPort port = followersPort;
-        role.delayStop(settings.mapping().shutdown().majorityTimeout().toMillis(),
-                port == null ? goOn : () -> port.feed().handOver().whenComplete((done, failure) -> goOn.run()));
     }
 
-    /** @param client whose watches and trials end when the application stops */
-    void usedBy(ConfigClient client) {
-        this.client = client;
+    /**
+     * If the cluster would lose its majority, the stop waits as long as {@code shutdown.majority-timeout} allows. Then the
+     * followers of this node move to other sources, and {@code goOn} runs.
+     */
+    void delayStop(Runnable goOn) {
+        FollowersPort port = followersPort;
+        Runnable handOver = port == null ? goOn : () -> port.feed().handOver().whenComplete((done, failure) -> goOn.run());
+        if (node instanceof MemberNode member) {
+            member.delayStop(settings.mapping().shutdown().majorityTimeout().toMillis()).thenRun(handOver);
+        } else if (node instanceof FollowerNode follower) {
+            follower.handOver().whenComplete((done, failure) -> handOver.run());
+        }
+    }
+
+    /** The client behind the Java API and the HTTP API. Its watches and trials end when the application stops. */
+    public ConfigClient createClient(LocalValueChecks checks, CallingThread thread, LiveComponentRegistry components) {
+        WriteValidator validator = new WriteValidator(settings.writeLimits(), checks, encryption);
+        ConfigClient created = new ConfigClient(node, validator, thread, settings.mapping().limits().watches(), components);
+        client = created;
+        return created;
     }
 
     /** Ends requests that would otherwise never end, and that the stop of the application might wait for. */
@@ -209,7 +179,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
 
     public boolean isOnLoop() {
         FollowersPort port = followersPort;
-        return resources.isOnLoop() || (port != null && port.isOnLoop());
+        return resources.isOnLoop() || (port != null && port.loop().isCurrent());
     }
 
     public @Nullable FileCredentials certificates() {
@@ -233,7 +203,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
 
     @Override
     public boolean hasSettled() {
-        if (role.hasWaitedEnough()) {
+        if (node instanceof FollowerNode follower && follower.hasWaitedEnough()) {
             settled = true;
         }
         return settled;
@@ -252,9 +222,10 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     @Override
     public @Nullable String failure() {
         FollowersPort port = followersPort;
+        boolean isPortBroken = port != null && !stopping && port.loop().isBroken();
         if (node.status() instanceof MemberStatus member && DegradedStatus.OUT_OF_MEMORY.reason().equals(member.degraded())) {
             return member.degraded();
-        } else if (resources.isBroken() || (port != null && !stopping && port.loop().isBroken())) {
+        } else if (resources.isBroken() || isPortBroken) {
             return "a thread of the node has failed, probably because the heap was full";
         }
         return monitor.isResponding() ? null : "the node's event loop is blocked";
@@ -274,7 +245,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
         if (port != null) {
             port.close();
         }
-        String nodeId = id();
+        String nodeId = status().nodeName();
         long timeoutMillis = settings.mapping().shutdown().timeout().toMillis();
         boolean inTime = false;
         try {

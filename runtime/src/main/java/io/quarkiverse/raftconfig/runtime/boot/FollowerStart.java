@@ -40,8 +40,8 @@ record FollowerStart(ValidatedSettings settings, NodeId self, NodeThreads thread
      * @param cleanup gets what must be closed if the start fails
      * @throws ConfigurationException if a setting, or what it names, can't be used
      */
-    static StartedNode<FollowerNode> begin(ValidatedSettings settings, NameRules names, NodeId self,
-            FailedStartCleanup cleanup) {
+    static EmbeddedNode loadKeptStateAndConnect(ValidatedSettings settings, NameRules names, FailedStartCleanup cleanup) {
+        NodeId self = settings.nodeIdOrDefault();
         try {
             Path path = settings.dataDir();
             FollowerDirectory directory = path == null ? null : FollowerDirectory.open(path);
@@ -50,14 +50,16 @@ record FollowerStart(ValidatedSettings settings, NodeId self, NodeThreads thread
             cleanup.add(loop::close);
             NodeThreads threads = new NodeThreads();
             cleanup.add(threads.executors().close());
-            return new FollowerStart(settings, self, threads, loop).begin(names, directory);
+            EmbeddedNode node = new FollowerStart(settings, self, threads, loop).begin(names, directory);
+            cleanup.replaceAllBy(node::close);
+            return node;
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
             throw e instanceof ConfigurationException invalid ? invalid
                     : new ConfigurationException(String.valueOf(e.getMessage()), e, Set.of(key("follow")));
         }
     }
 
-    private StartedNode<FollowerNode> begin(NameRules names, @Nullable FollowerDirectory directory)
+    private EmbeddedNode begin(NameRules names, @Nullable FollowerDirectory directory)
             throws IOException, GeneralSecurityException {
         RaftConfigSettings.Followers followers = settings.mapping().followers();
         boolean serves = followers.port().isPresent();
@@ -74,7 +76,7 @@ record FollowerStart(ValidatedSettings settings, NodeId self, NodeThreads thread
         node.start(directory == null ? null : kept(directory), settings.follow(), serves ? ownHost() : null, random);
 
         NodeResources resources = new NodeResources.OwnThreads(loop, threads, () -> release(self, directory));
-        return new StartedNode<>(node, new EmbeddedNode(settings, resources, new FollowerRole(node), encryption, times, null));
+        return new EmbeddedNode(settings, resources, node, encryption, times, null);
     }
 
     private String scopeText() {

@@ -62,16 +62,12 @@ public record FollowersPort(VertxLoop loop, MemberFeed feed, AtomicReference<Wri
             node.serves(feed.followers());
             return new FollowersPort(loop, feed, writer);
         } catch (RuntimeException | IOException | GeneralSecurityException e) {
-            RuntimeException refused = NodeStart.refused(RequestFailedException.unwrapped(e), "followers.port");
+            RuntimeException refused = StartErrors.refused(RequestFailedException.unwrapped(e), "followers.port");
             FailedStartCleanup cleanup = new FailedStartCleanup();
             cleanup.add(loop::close);
             cleanup.runAfter(refused);
             throw refused;
         }
-    }
-
-    boolean isOnLoop() {
-        return loop.isCurrent();
     }
 
     @Override

@@ -10,17 +10,18 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
-import io.quarkus.runtime.LaunchMode;
 
 /**
  * Finds the settings with which an application starts and is ready, but probably lacks its values or a safeguard. Each cause is
  * logged once, and shown in the list of applications. Thread-safe.
  */
 public final class SettingWarnings {
-    private final EmbeddedNode node;
+    private final Node node;
+    private final ValidatedSettings settings;
     private final String application;
     private final List<String> profiles;
     private final List<String> unknownSettings;
@@ -30,28 +31,29 @@ public final class SettingWarnings {
      * @param application its name, from {@code application} or else from {@code quarkus.application.name}
      * @param profiles whose stored properties it reads
      */
-    SettingWarnings(EmbeddedNode node, String application, List<String> profiles) {
+    SettingWarnings(Node node, ValidatedSettings settings, String application, List<String> profiles) {
         this.node = node;
+        this.settings = settings;
         this.application = application;
         this.profiles = profiles;
-        this.unknownSettings = node.settings().configured().unknown();
+        this.unknownSettings = settings.configured().unknown();
     }
 
     /** The causes for the present state, for operators. Logs those that are new. */
     List<String> find() {
         List<String> causes = new ArrayList<>();
-        if (node.node().isFollower()) {
+        if (node.isFollower()) {
             unknownSettings.forEach(setting -> causes.add("it ignores the unknown setting " + setting));
-        } else if (node.settings().application().isPresent() && isAloneByDefault()) {
+        } else if (settings.application().isPresent() && isAloneByDefault()) {
             // A name is for a store that several applications share.
             causes.add("it has the name " + application + ", but " + followsNobody());
         }
         similarName().ifPresent(causes::add);
-        causes.stream().filter(logged::add).forEach(cause -> RaftConfigLog.LOG.mayMissValues(node.id(), cause));
-        if (!node.node().isFollower()) {
-            // NodeStart has already logged these. The text names the member, because the list merges all instances.
-            unknownSettings.forEach(setting -> causes.add("the member " + node.id() + " ignores the unknown setting " + setting
-                    + ". Correct the name, or remove the setting"));
+        causes.stream().filter(logged::add).forEach(cause -> RaftConfigLog.LOG.mayMissValues(node.status().nodeName(), cause));
+        if (!node.isFollower()) {
+            // The start has already logged these. The text names the member, because the list merges all instances.
+            unknownSettings.forEach(setting -> causes.add("the member " + node.status().nodeName()
+                    + " ignores the unknown setting " + setting + ". Correct the name, or remove the setting"));
         }
         return causes;
     }
@@ -61,18 +63,18 @@ public final class SettingWarnings {
      * that was started without its variables. {@link #find} reports one that has a name.
      */
     public void warnIfAlone() {
-        if (node.settings().application().isEmpty() && isAloneByDefault()) {
-            RaftConfigLog.LOG.mayMissValues(node.id(), followsNobody());
+        if (settings.application().isEmpty() && isAloneByDefault()) {
+            RaftConfigLog.LOG.mayMissValues(node.status().nodeName(), followsNobody());
         }
     }
 
     /** Only another spelling counts. A name that differs by a letter may be that of another application. */
     private Optional<String> similarName() {
-        SortedSet<String> stored = node.node().state().visible().profiles();
+        SortedSet<String> stored = node.state().visible().profiles();
         return stored.contains(application) && profiles.contains(application) ? Optional.empty()
                 : stored.stream().filter(it -> !profiles.contains(it) && letters(it).equals(letters(application))).findFirst()
                         .map(meant -> "the store has properties for " + meant + ", but " + key("application") + " is "
-                                + node.settings().application().orElse("not set") + ". Set it to " + meant);
+                                + settings.application().orElse("not set") + ". Set it to " + meant);
     }
 
     private static String letters(String name) {
@@ -81,16 +83,14 @@ public final class SettingWarnings {
 
     private String followsNobody() {
         return key("follow") + " is "
-                + (node.settings().configured().areForOtherProfile("follow") ? "only set for another profile" : "not set")
+                + (settings.configured().areForOtherProfile("follow") ? "only set for another profile" : "not set")
                 + ", so it is a cluster of its own. Set it to the address of the store. If this node is the store, confirm "
-                + "that with " + key("members") + "=" + node.id() + "=localhost:7420";
+                + "that with " + key("members") + "=" + node.status().nodeName() + "=localhost:7420";
     }
 
     /** Whether it is a cluster of one in production, and no setting says that this is meant. */
     private boolean isAloneByDefault() {
-        ValidatedSettings settings = node.settings();
-        return settings.launchMode() == LaunchMode.NORMAL && settings.members().isEmpty() && settings.join().isEmpty()
-                && settings.followersPort().isEmpty()
+        return settings.namesNoPeersInProduction() && settings.followersPort().isEmpty()
                 && node.status() instanceof MemberStatus member && member.membership().replicas().size() == 1;
     }
 }

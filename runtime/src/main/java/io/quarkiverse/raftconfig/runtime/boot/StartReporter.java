@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import jakarta.enterprise.inject.Any;
@@ -16,39 +18,46 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
 import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart.Outcome;
+import io.quarkiverse.raftconfig.cluster.ask.model.StartInputs;
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
-import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.ApplicationLifecycleManager;
-import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.init.InitializationTaskRecorder;
 
 /** Decides how the start of the application has ended, and reports that to the store (docs/design/checks.md). Thread-safe. */
-public final class StartReporter {
+final class StartReporter {
     /** A start is good if the application still runs after this time. Some services connect to other systems late. */
     private static final Duration GOOD_AFTER = Duration.ofSeconds(30);
     /** How the JDK names the thread that handles a signal. That thread runs until the process ends. */
     private static final Pattern SIGNAL_HANDLER = Pattern.compile("SIG[A-Z]+ handler");
 
-    private final EmbeddedNode node;
+    private final Node node;
+    private final boolean isReported;
+    private final BiConsumer<Duration, Runnable> later;
+    private final Supplier<@Nullable StartInputs> inputs;
     /** Null if this start is not reported, or if its final outcome has been reported. */
     private @Nullable InstanceStart open;
     private CompletionStage<Void> sent = CompletableFuture.completedFuture(null);
     private boolean hasStarted;
     private boolean isCommand;
 
-    StartReporter(EmbeddedNode node) {
+    /** @param inputs what may have made the start fail; gives null before the config source exists */
+    StartReporter(Node node, ValidatedSettings settings, BiConsumer<Duration, Runnable> later,
+            Supplier<@Nullable StartInputs> inputs) {
         this.node = node;
+        this.isReported = settings.isStartRecorded();
+        this.later = later;
+        this.inputs = inputs;
     }
 
     /** @param revision of the values that the application reads first */
-    public synchronized void begin(ApplicationBuild build, long revision) {
-        // A start without the current values says nothing about them, and one on a developer's machine is no incident.
-        if (node.settings().launchMode() == LaunchMode.NORMAL && StartupValues.areAll(node.startupValues())) {
-            open = new InstanceStart(new SecureRandom().nextLong(), build, node.id(), revision, node.node().wallClockMillis(),
-                    0,
-                    Outcome.OPEN);
+    synchronized void begin(ApplicationBuild build, long revision) {
+        if (isReported) {
+            open = new InstanceStart(new SecureRandom().nextLong(), build, node.status().nodeName(), revision,
+                    node.wallClockMillis(), 0, Outcome.OPEN);
             report(Outcome.OPEN);
         }
     }
@@ -58,20 +67,22 @@ public final class StartReporter {
         if (open != null) {
             hasStarted = true;
             isCommand = !Arc.container().beanManager().getBeans(QuarkusApplication.class, Any.Literal.INSTANCE).isEmpty();
-            node.later(GOOD_AFTER, () -> report(Outcome.GOOD));
+            later.accept(GOOD_AFTER, () -> report(Outcome.GOOD));
         }
     }
 
     /** Quarkus begins to stop the application. The outcome is reported now, because a slow stop may end with a kill. */
     synchronized void applicationStops() {
         if (open != null) {
-            report(!endsByItself() ? Outcome.STOPPED : hasStarted ? outcomeOfExit() : Outcome.FAILED);
+            report(endsByItself() ? outcomeOfExit() : Outcome.STOPPED);
         }
     }
 
     /** A command is meant to end. If it has called {@code System.exit}, its exit code is not known. */
     private Outcome outcomeOfExit() {
-        if (!isCommand || ApplicationLifecycleManager.getExitCode() != 0) {
+        if (!hasStarted) {
+            return Outcome.FAILED;
+        } else if (!isCommand || ApplicationLifecycleManager.getExitCode() != 0) {
             return Outcome.EXITED;
         }
         return ApplicationLifecycleManager.isVmShuttingDown() ? Outcome.STOPPED : Outcome.GOOD;
@@ -81,9 +92,9 @@ public final class StartReporter {
      * The node is about to stop. If {@link #applicationStops} was not called, the start has failed, perhaps only when Quarkus
      * opened the HTTP port. Waits briefly until the report is sent.
      */
-    public void nodeStops() {
+    void nodeStops() {
         lastReport().toCompletableFuture().copy()
-                .completeOnTimeout(null, node.node().limits().startReportMillis(), TimeUnit.MILLISECONDS).join();
+                .completeOnTimeout(null, node.limits().startReportMillis(), TimeUnit.MILLISECONDS).join();
     }
 
     private synchronized CompletionStage<Void> lastReport() {
@@ -97,9 +108,9 @@ public final class StartReporter {
         InstanceStart start = open;
         if (start != null) {
             open = outcome.isFinal() ? null : start;
-            SourceReadyPhase phase = outcome == Outcome.FAILED || outcome == Outcome.EXITED ? node.sourcePhase() : null;
-            InstanceStart report = start.with(outcome).withInputs(phase == null ? null : phase.attempt().inputs());
-            NodeEventLoop.unlessStopped(() -> sent = node.node().reportStart(report));
+            boolean hasFailed = outcome == Outcome.FAILED || outcome == Outcome.EXITED;
+            InstanceStart report = start.with(outcome).withInputs(hasFailed ? inputs.get() : null);
+            NodeEventLoop.unlessStopped(() -> sent = node.reportStart(report));
         }
     }
 

@@ -109,7 +109,7 @@ public final class TrainingRun {
         Map<String, String> named = new HashMap<>();
         settings.forEach((name, value) -> named.put(RaftConfigSettings.key(name), value));
         new SmallRyeConfigBuilder().withSources(new PropertiesConfigSource(named, "training run")).withSources(reader).build();
-        return NodeStart.start(Objects.requireNonNull(read.get()));
+        return StartSequence.startNode(Objects.requireNonNull(read.get()));
     }
 
     private static void write(EmbeddedNode through) {

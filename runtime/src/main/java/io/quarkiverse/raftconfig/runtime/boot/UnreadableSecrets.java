@@ -17,14 +17,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.schema.SecretTypeCheck;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
@@ -39,8 +42,13 @@ import io.smallrye.config.SecretKeys;
  * The stored values that the application reads, but this node can't decrypt. Such a value must not give way to a lower source.
  * A running instance keeps its last value and reports that, and a follower does not start. Thread-safe.
  */
-public final class UnreadableSecrets implements LiveComponent {
-    private final SourceReadyPhase phase;
+final class UnreadableSecrets implements LiveComponent {
+    private final Node node;
+    private final SecretEncryption encryption;
+    private final StartupValues values;
+    private final Schema schema;
+    private final ConfigReadTracker reads;
+    private final int ordinal;
     private final List<String> profiles;
     private final Function<String, @Nullable ConfigValue> otherSources;
     private final Supplier<Iterator<String>> names;
@@ -52,24 +60,31 @@ public final class UnreadableSecrets implements LiveComponent {
     private volatile Set<String> logged = Set.of();
 
     /**
+     * @param ordinal of the config source
      * @param profiles whose stored properties the application reads; the first one wins
      * @param otherSources reads the configuration without the store
      * @param names lists the properties of the configuration
      */
-    public UnreadableSecrets(SourceReadyPhase phase, List<String> profiles,
-            Function<String, @Nullable ConfigValue> otherSources,
+    UnreadableSecrets(Node node, SecretEncryption encryption, StartupValues values, Schema schema, ConfigReadTracker reads,
+            int ordinal, List<String> profiles, Function<String, @Nullable ConfigValue> otherSources,
             Supplier<Iterator<String>> names) {
-        this.phase = phase;
+        this.node = node;
+        this.encryption = encryption;
+        this.values = values;
+        this.schema = schema;
+        this.reads = reads;
+        this.ordinal = ordinal;
         this.profiles = profiles;
         this.otherSources = otherSources;
         this.names = names;
-        long revision = StartupValues.revision(phase.values().setting());
-        this.pinned = revision == 0 ? List.of() : phase.node().state().asOf(revision).properties().values();
+        long revision = StartupValues.revision(values.setting());
+        this.pinned = revision == 0 ? List.of() : node.state().asOf(revision).properties().values();
     }
 
     /** @throws ConfigurationException if the application reads a value that this node can't decrypt */
-    void requireNone() {
-        SortedMap<String, String> reasons = reasons(phase.values().state().get());
+    void requireNoneOnFollower() {
+        // A member starts anyway, because only running members can store a lost secret again.
+        SortedMap<String, String> reasons = node.isFollower() ? reasons(values.state().get()) : new TreeMap<>();
         if (!reasons.isEmpty()) {
             throw new ConfigurationException("The application does not start, because it would use other values in place of "
                     + "these stored secrets: " + PropertyName.shortened(reasons.keySet(), name -> name) + ". The first one "
@@ -78,12 +93,12 @@ public final class UnreadableSecrets implements LiveComponent {
     }
 
     /** @throws ConfigurationException without the value, if the start would fail because a secret has the wrong type */
-    public void requireDeclaredTypes(SecretTypeCheck types) {
-        StateWithTrial state = phase.values().state().get();
+    void requireDeclaredTypes(SecretTypeCheck types) {
+        StateWithTrial state = values.state().get();
         for (Property property : state.properties().values()) {
             String name = property.name();
-            Property stored = phase.node().state().find(name);
-            boolean isSecret = stored != null && phase.embedded().encryption().isSecret(stored);
+            Property stored = node.state().find(name);
+            boolean isSecret = stored != null && encryption.isSecret(stored);
             PropertyDeclaration place = isSecret && wouldBeRead(name, state) ? types.rejecting(name, property.value()) : null;
             if (place != null) {
                 throw new ConfigurationException("The stored secret " + PropertyName.printable(name) + " of revision "
@@ -100,10 +115,10 @@ public final class UnreadableSecrets implements LiveComponent {
             return reasons;
         }
         Stream.concat(
-                state.committed().unreadable().stream().flatMap(name -> Stream.ofNullable(phase.node().state().find(name))),
+                state.committed().unreadable().stream().flatMap(name -> Stream.ofNullable(node.state().find(name))),
                 pinned.stream().filter(it -> RecordKind.isProperty(it.name()) && state.find(it.name()) == null))
                 .filter(it -> wouldBeRead(it.name(), state))
-                .forEach(it -> reasons.put(it.name(), phase.embedded().encryption().whyUnreadable(it.value())));
+                .forEach(it -> reasons.put(it.name(), encryption.whyUnreadable(it.value())));
         return reasons;
     }
 
@@ -111,16 +126,16 @@ public final class UnreadableSecrets implements LiveComponent {
     private boolean wouldBeRead(String name, StateWithTrial state) {
         String profile = ParsedName.of(name).profile();
         String plain = ParsedName.of(name).withoutProfile();
-        if (!ParsedName.of(name).isReadWith(profiles) || phase.embedded().nameRules().isProtected(name)
-                || profiles.stream().takeWhile(it -> !it.equals(profile))
-                        .anyMatch(stronger -> state.find(ParsedName.withProfile(stronger, plain)) != null)) {
+        boolean isOverridden = profiles.stream().takeWhile(it -> !it.equals(profile))
+                .anyMatch(stronger -> state.find(ParsedName.withProfile(stronger, plain)) != null);
+        if (!ParsedName.of(name).isReadWith(profiles) || encryption.names().isProtected(name) || isOverridden) {
             return false;
         }
         ConfigValue deployed = deployed(plain);
-        return (deployed != null && deployed.getValue() != null)
-                ? deployed.getConfigSourceOrdinal() <= phase.source().getOrdinal()
-                : !phase.schema().declarationsOf(plain).isEmpty() || phase.reads().names().contains(plain)
-                        || isReferredTo(plain, state);
+        if (deployed != null && deployed.getValue() != null) {
+            return deployed.getConfigSourceOrdinal() <= ordinal;
+        }
+        return !schema.declarationsOf(plain).isEmpty() || reads.names().contains(plain) || isReferredTo(plain, state);
     }
 
     private @Nullable ConfigValue deployed(String name) {
@@ -143,8 +158,8 @@ public final class UnreadableSecrets implements LiveComponent {
                 .contains(plain);
     }
 
-    private Set<String> referredTo(Stream<String> values) {
-        return values.filter(value -> value.contains("${"))
+    private Set<String> referredTo(Stream<String> texts) {
+        return texts.filter(value -> value.contains("${"))
                 .flatMap(value -> PropertyReferences.in(value, this::deployed).stream())
                 .collect(Collectors.toSet());
     }
@@ -154,7 +169,7 @@ public final class UnreadableSecrets implements LiveComponent {
         SortedMap<String, String> reasons = reasons(state);
         reasons.forEach((name, reason) -> {
             if (!logged.contains(name)) {
-                RaftConfigLog.LOG.keepsLastSecret(phase.embedded().id(), PropertyName.printable(name), reason);
+                RaftConfigLog.LOG.keepsLastSecret(node.status().nodeName(), PropertyName.printable(name), reason);
             }
         });
         logged = reasons.keySet();
@@ -169,7 +184,7 @@ public final class UnreadableSecrets implements LiveComponent {
     @Override
     public Stream<RejectedValues> rejections() {
         Map<String, List<String>> byReason = new TreeMap<>();
-        reasons(phase.values().state().get()).forEach(
+        reasons(values.state().get()).forEach(
                 (name, reason) -> byReason.computeIfAbsent(reason, it -> new ArrayList<>())
                         .add(ParsedName.of(name).withoutProfile()));
         return byReason.entrySet().stream()

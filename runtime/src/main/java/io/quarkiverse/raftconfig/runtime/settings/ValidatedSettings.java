@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.runtime.settings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -47,7 +49,7 @@ import io.quarkus.runtime.configuration.MemorySize;
  * @param nodeId null if it is not set
  * @param members the {@code host:port} of each node that founds the cluster; empty for a cluster of one
  * @param pods null without {@code discovery.service}
- * @param ownPeerPort null if it is that of the node's entry in {@code members}, until {@link #withPeerPortOf}
+ * @param ownPeerPort null if it is that of the node's entry in {@code members}, until {@link #forMember}
  * @param tls how the nodes secure their connections
  * @param dataDir null for a temporary directory, the default of test mode; on a follower, null for none
  * @param readiness {@code health.readiness}, whose default depends on {@code application}
@@ -63,18 +65,31 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
     }
 
-    public ValidatedSettings withoutMembers() {
-        return new ValidatedSettings(launchMode, nodeId, Collections.emptySortedMap(), null, ownPeerPort, tls, dataDir,
-                readiness,
-                mapping, initial, configured, timeLimits);
+    /** @param self the name of this member, which may come from its data directory */
+    public ValidatedSettings forMember(NodeId self) {
+        boolean isAlone = staysAlone(self);
+        Integer port = ownPeerPort;
+        if (port == null && members.containsKey(self)) {
+            port = HostAndPort.parse(members.get(self)).port();
+        }
+        return new ValidatedSettings(launchMode, nodeId, isAlone ? Collections.emptySortedMap() : members,
+                isAlone ? null : pods, port, tls, dataDir, readiness, mapping, initial, configured, timeLimits);
     }
 
-    /** @param self the name of this node, which may come from its data directory */
-    public ValidatedSettings withPeerPortOf(NodeId self) {
-        String listed = members.get(self);
-        return ownPeerPort != null || listed == null ? this
-                : new ValidatedSettings(launchMode, nodeId, members, pods, HostAndPort.parse(listed).port(), tls, dataDir,
-                        readiness, mapping, initial, configured, timeLimits);
+    public boolean isUnlisted(NodeId self) {
+        return !members.isEmpty() && !members.containsKey(self) && join().isEmpty();
+    }
+
+    /** In dev and test mode, {@code members} may be those of production. A node without {@code node-id} ignores them. */
+    public boolean staysAlone(NodeId self) {
+        return launchMode.isDevOrTest() && nodeId == null && isUnlisted(self);
+    }
+
+    /** {@code node-id}, or else the name of the host or pod, or else a new random name. */
+    public NodeId nodeIdOrDefault() {
+        return nodeId != null ? nodeId
+                : Optional.ofNullable(System.getenv("HOSTNAME")).filter(NodeId::isValid).map(NodeId::new)
+                        .orElseGet(() -> new NodeId("node-" + Integer.toHexString(new SecureRandom().nextInt())));
     }
 
     public int peerPort() {
@@ -109,6 +124,11 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
     /** The setting {@code application}, or else the name in the token. */
     public Optional<String> application() {
         return mapping.application().or(() -> Optional.ofNullable(scope()).map(TokenScope::application));
+    }
+
+    /** @param ofQuarkus reads {@code quarkus.application.name} */
+    public String applicationOr(Supplier<Optional<String>> ofQuarkus) {
+        return application().or(ofQuarkus).orElse("application");
     }
 
     /** Null unless {@code follow-token} is a token for one application. */
@@ -177,6 +197,15 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
     /** Whether this node is a cluster of one in dev mode or in a test. Its terms and voters are of no interest there. */
     public boolean hasPrivateStore() {
         return launchMode.isDevOrTest() && !isFollower() && members.isEmpty() && join().isEmpty();
+    }
+
+    /** A start without the current values says nothing about them, and one on a developer's machine is no incident. */
+    public boolean isStartRecorded() {
+        return launchMode == LaunchMode.NORMAL && StartupValues.areAll(mapping.startup().values());
+    }
+
+    public boolean namesNoPeersInProduction() {
+        return launchMode == LaunchMode.NORMAL && members.isEmpty() && join().isEmpty();
     }
 
     /** Whether this node is not a member. */

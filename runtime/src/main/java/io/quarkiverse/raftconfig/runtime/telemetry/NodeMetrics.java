@@ -29,6 +29,7 @@ import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
+import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkus.runtime.metrics.MetricsFactory;
 
 /**
@@ -36,13 +37,14 @@ import io.quarkus.runtime.metrics.MetricsFactory;
  *
  * @param timers by name and tag
  */
-public record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String, MetricsFactory.TimeRecorder> timers) {
+public record NodeMetrics(StartSequence start, EmbeddedNode node, MetricsFactory factory,
+        Map<String, MetricsFactory.TimeRecorder> timers) {
 
     private static final String BYTES = "bytes";
     private static final String ROUND_TRIP = WorkTimeMetrics.Work.ROUND_TRIP.name();
 
-    public NodeMetrics(EmbeddedNode node, MetricsFactory factory) {
-        this(node, factory, new ConcurrentHashMap<>());
+    public NodeMetrics(StartSequence start, MetricsFactory factory) {
+        this(start, start.node(), factory, new ConcurrentHashMap<>());
     }
 
     public void register() {
@@ -73,11 +75,11 @@ public record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String,
                 () -> node.node().followers().total().followers());
         gauge("values.stale",
                 "The live values, beans and settings that keep earlier values, because they can't use the new ones",
-                () -> node.application().components().rejections().size());
+                () -> start.configParts().components().rejections().size());
         gauge("values.invalid", "The stored values that this instance gets, although they break its types or constraints",
-                () -> node.application().invalidValues().find().size());
+                () -> start.applicationParts().invalidValues().find().size());
         gauge("restart.pending", "The properties of which this instance uses an older value until it restarts",
-                () -> node.application().outdatedValueFinder().find(name -> true).size());
+                () -> start.applicationParts().usage().outdatedValueFinder().find(name -> true).size());
         gauge("starts.failed", "On a member, the starts of all applications that have failed since their last good start",
                 this::failedStarts);
         gauge("proposals.waiting", "The proposals that wait for an approval, without outdated ones", () -> {
@@ -108,11 +110,11 @@ public record NodeMetrics(EmbeddedNode node, MetricsFactory factory, Map<String,
             builder("application.limit", "The most that the properties of one application may take").unit(BYTES)
                     .buildGauge(limits::applicationBytes);
         }
-        node.role().ifMember(member -> {
+        if (node.node() instanceof MemberNode member) {
             ApplicationSizeMetrics applications = new ApplicationSizeMetrics(member, factory);
             member.addListener(applications);
             applications.update();
-        });
+        }
         builder("log.size", "The size of the log").unit(BYTES).buildGauge(ofMember(MemberStatus::logBytes));
         builder("log.limit", "The size of the log at which writes are rejected").unit(BYTES).buildGauge(() -> logBytesMax);
         gauge("watches", "The open watches", node::openWatches);

@@ -445,7 +445,7 @@ class ApplicationTokensTest {
     }
 
     private EmbeddedNode start(Map<String, String> settings) {
-        nodes.push(NodeStart.start(TestSettings.patient(LaunchMode.TEST, settings)));
+        nodes.push(StartSequence.startNode(TestSettings.patient(LaunchMode.TEST, settings)));
         return nodes.element();
     }
 

@@ -67,6 +67,6 @@ class FirstStartTest {
     private EmbeddedNode start(LaunchMode launchMode, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.put("data-dir", directory.resolve("data").toString());
-        return NodeStart.start(TestSettings.patient(launchMode, all));
+        return StartSequence.startNode(TestSettings.patient(launchMode, all));
     }
 }

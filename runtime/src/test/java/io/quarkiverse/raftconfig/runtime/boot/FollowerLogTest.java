@@ -187,7 +187,7 @@ class FollowerLogTest {
     }
 
     private EmbeddedNode start(Map<String, String> settings) {
-        nodes.push(NodeStart.start(TestSettings.patient(LaunchMode.TEST, settings)));
+        nodes.push(StartSequence.startNode(TestSettings.patient(LaunchMode.TEST, settings)));
         return nodes.element();
     }
 

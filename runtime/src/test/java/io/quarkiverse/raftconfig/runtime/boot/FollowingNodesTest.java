@@ -197,7 +197,7 @@ class FollowingNodesTest {
 
         // when the application of the first one stops
         CompletableFuture<Long> leftAtTheEnd = new CompletableFuture<>();
-        first.applicationStops(() -> leftAtTheEnd.complete(first.node().followers().total().followers()));
+        new StartSequence(first).applicationStops(() -> leftAtTheEnd.complete(first.node().followers().total().followers()));
 
         // then the stop goes on when the follower has moved
         assertThat(leftAtTheEnd).succeedsWithin(ONE_MINUTE).isEqualTo(0L);
@@ -309,7 +309,7 @@ class FollowingNodesTest {
     }
 
     private EmbeddedNode start(Map<String, String> settings) {
-        EmbeddedNode node = NodeStart.start(TestSettings.patient(LaunchMode.TEST, settings));
+        EmbeddedNode node = StartSequence.startNode(TestSettings.patient(LaunchMode.TEST, settings));
         nodes.push(node);
         return node;
     }

@@ -116,7 +116,7 @@ class FormerClustersTest {
     }
 
     private EmbeddedNode start(Map<String, String> settings) {
-        EmbeddedNode node = NodeStart.start(TestSettings.patient(LaunchMode.TEST, settings));
+        EmbeddedNode node = StartSequence.startNode(TestSettings.patient(LaunchMode.TEST, settings));
         nodes.push(node);
         return node;
     }

@@ -141,7 +141,7 @@ final class LocalNodes implements AutoCloseable {
                 "peer.host", host, "peer.port", String.valueOf(ports.get(name))));
         settings.put("election-timeout", electionTimeout);
         settings.putAll(others);
-        return NodeStart.start(TestSettings.patient(launchMode, settings));
+        return StartSequence.startNode(TestSettings.patient(launchMode, settings));
     }
 
     void stop(String name) {

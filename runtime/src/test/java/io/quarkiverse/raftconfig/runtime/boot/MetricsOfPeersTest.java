@@ -35,7 +35,8 @@ class MetricsOfPeersTest {
         try (LocalNodes nodes = new LocalNodes(parent)) {
             // given the metrics of a member with two peers
             nodes.found();
-            new NodeMetrics(nodes.node("a"), new MicrometerMetricsFactory(config(), Metrics.globalRegistry)).register();
+            new NodeMetrics(new StartSequence(nodes.node("a")), new MicrometerMetricsFactory(config(), Metrics.globalRegistry))
+                    .register();
             await().atMost(PATIENCE).until(() -> peers(registry).equals(List.of("b", "c")));
 
             // when one is removed

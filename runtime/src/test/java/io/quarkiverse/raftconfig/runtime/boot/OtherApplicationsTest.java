@@ -309,7 +309,7 @@ class OtherApplicationsTest {
     }
 
     private EmbeddedNode start(Map<String, String> settings) {
-        EmbeddedNode node = NodeStart.start(TestSettings.patient(LaunchMode.TEST, settings, limits));
+        EmbeddedNode node = StartSequence.startNode(TestSettings.patient(LaunchMode.TEST, settings, limits));
         nodes.push(node);
         return node;
     }

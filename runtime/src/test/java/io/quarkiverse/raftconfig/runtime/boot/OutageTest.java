@@ -70,7 +70,7 @@ class OutageTest {
 
         // then it is ready until it stops
         assertThat(Checks.ready(member)).isEqualTo(Checks.UP);
-        member.applicationStops(() -> {
+        new StartSequence(member).applicationStops(() -> {
         });
         assertThat(Checks.ready(member)).isEqualTo("the node is shutting down");
     }
@@ -172,8 +172,8 @@ class OutageTest {
     @Test
     void aCommandWithoutAClusterFoundsNoneAndCanRunTwice() {
         for (int i = 0; i < 2; i++) {
-            EmbeddedNode command = NodeStart
-                    .start(TestSettings.patient(LaunchMode.NORMAL, Map.of("startup.mode", "best-effort")));
+            EmbeddedNode command = StartSequence
+                    .startNode(TestSettings.patient(LaunchMode.NORMAL, Map.of("startup.mode", "best-effort")));
             followers.push(command);
 
             assertThat(command.status().role()).isEqualTo(Role.OBSERVER);
@@ -197,7 +197,7 @@ class OutageTest {
         // Without it, a test does not follow.
         settings.put("node-id", "follower");
         settings.putAll(others);
-        followers.push(NodeStart.start(TestSettings.patient(LaunchMode.TEST, settings)));
+        followers.push(StartSequence.startNode(TestSettings.patient(LaunchMode.TEST, settings)));
         return followers.element();
     }
 }

@@ -70,7 +70,7 @@ class RefusedStartTest {
 
     @Test
     void ofADirectoryThatAnotherNodeUses() {
-        try (EmbeddedNode first = NodeStart.start(TestSettings.patient(LaunchMode.NORMAL, alone()))) {
+        try (EmbeddedNode first = StartSequence.startNode(TestSettings.patient(LaunchMode.NORMAL, alone()))) {
             assertRefused(start(alone()), "quarkus.raft-config.data-dir", data().toString(), "in use");
             assertThat(((MemberStatus) first.status()).degraded()).isNull();
         }
@@ -95,7 +95,7 @@ class RefusedStartTest {
     @Test
     void ofADirectoryThatIsDamaged() throws IOException {
         // given the data of a node, of which some bytes have changed
-        NodeStart.start(TestSettings.patient(LaunchMode.NORMAL, alone())).close();
+        StartSequence.startNode(TestSettings.patient(LaunchMode.NORMAL, alone())).close();
         Path damaged = largestFile();
         byte[] bytes = Files.readAllBytes(damaged);
         for (int i = 0; i < 1024; i++) {
@@ -120,7 +120,7 @@ class RefusedStartTest {
 
     @Test
     void ofANodeThatHasAnotherName() {
-        NodeStart.start(TestSettings.patient(LaunchMode.NORMAL, alone())).close();
+        StartSequence.startNode(TestSettings.patient(LaunchMode.NORMAL, alone())).close();
         Map<String, String> settings = alone();
         settings.put("node-id", "b");
         assertRefused(start(settings), "quarkus.raft-config.node-id", "node a", data().toString());
@@ -173,7 +173,7 @@ class RefusedStartTest {
     }
 
     private static ThrowingCallable start(Map<String, String> settings) {
-        return () -> NodeStart.start(TestSettings.patient(LaunchMode.NORMAL, settings)).close();
+        return () -> StartSequence.startNode(TestSettings.patient(LaunchMode.NORMAL, settings)).close();
     }
 
     private static void assertRefused(ThrowingCallable start, String... said) {

@@ -135,7 +135,7 @@ class TrialsOfFollowersTest {
     }
 
     private EmbeddedNode start(String application, Map<String, String> settings) {
-        EmbeddedNode node = NodeStart.start(TestSettings.patient(LaunchMode.TEST, new HashMap<>(settings)));
+        EmbeddedNode node = StartSequence.startNode(TestSettings.patient(LaunchMode.TEST, new HashMap<>(settings)));
         nodes.add(node);
         App app = new App(application, node);
         apps.add(app);

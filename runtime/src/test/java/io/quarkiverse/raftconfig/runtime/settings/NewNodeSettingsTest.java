@@ -41,7 +41,7 @@ class NewNodeSettingsTest {
     }
 
     private static int peerPort(String self, Map<String, String> settings) {
-        return TestSettings.read(LaunchMode.TEST, settings).withPeerPortOf(new NodeId(self)).peerPort();
+        return TestSettings.read(LaunchMode.TEST, settings).forMember(new NodeId(self)).peerPort();
     }
 
     @Test

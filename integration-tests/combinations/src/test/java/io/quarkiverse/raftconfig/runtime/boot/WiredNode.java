@@ -89,7 +89,7 @@ import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
 /**
- * An application on a node, in one thread and without Quarkus. It goes through the same {@link StartPhase}s as in production.
+ * An application on a node, in one thread and without Quarkus. It goes through the same {@link StartSequence} as in production.
  * This class only stands in for Quarkus: it builds the configuration, passes the beans to the HTTP API, and has no network.
  */
 @NullMarked
@@ -106,9 +106,9 @@ public final class WiredNode {
     private final EmbeddedNode embedded;
     private final Node node;
     private final NodeEventLoop loop;
-    private final SourceReadyPhase sourcePhase;
+    private final StartSequence start;
     private final SmallRyeConfig config;
-    private final ApplicationReadyPhase application;
+    private final StartSequence.ApplicationParts application;
     private final ConfigClient client;
     private final ApiResource api;
     private @Nullable MemberFeed feed;
@@ -158,44 +158,42 @@ public final class WiredNode {
         Schema schema = schema(deployment.declared());
         ValidatedSettings settings = deployment.settings();
         NameRules names = settings.nameRules(schema.declaredNames(RecordKind::propertyOf, deployment.name()));
-        NodeRole role = node instanceof MemberNode member ? new MemberRole(member) : new FollowerRole((FollowerNode) node);
-        embedded = new EmbeddedNode(settings, new OneThread(loop), role, new SecretEncryption(id(), keys, names, Map::of),
+        embedded = new EmbeddedNode(settings, new OneThread(loop), node, new SecretEncryption(id(), keys, names, Map::of),
                 new WorkTimeMetrics(), null);
 
-        config = configuration(embedded, schema, deployment);
-        sourcePhase = Objects.requireNonNull(embedded.sourcePhase());
-        application = ApplicationReadyPhase
-                .of(ConfigReadyPhase.of(sourcePhase, config, getClass().getClassLoader(),
-                        new MappingValidator(() -> VALIDATOR)));
-        embedded.enter(application);
-        // The rest of ApplicationReadyPhase.startHasEnded needs beans.
-        application.usageAnalyzer().startHasEnded(loop::execute);
+        start = new StartSequence(embedded);
+        config = configuration(start, schema, deployment);
+        start.configIsComplete(config, getClass().getClassLoader(), new MappingValidator(() -> VALIDATOR));
+        start.analyzeApplication();
+        application = start.applicationParts();
+        // The rest of StartSequence.startHasEnded needs beans.
+        application.usage().usageAnalyzer().startHasEnded(loop::execute);
 
-        LocalValueChecks checks = application.checks(VALIDATOR);
-        client = application.client(checks, new OnLoop(loop::execute));
+        LocalValueChecks checks = application.checks().create(VALIDATOR);
+        client = embedded.createClient(checks, new OnLoop(loop::execute), start.configParts().components());
         api = new ApiResource(node, client, new Responses(node), new MemoryBudget(HEAP_BYTES, node.workers()),
-                application.usageReporter(),
-                checks.values(), application.build(), application.components(), StreamIntervals.DEFAULTS,
+                application.usage(),
+                checks.values(), start.build(), start.configParts().components(), StreamIntervals.DEFAULTS,
                 new ConsoleSettings(deployment.name(), List.of(PROFILE), null, true, null, null, true), new DiskSpace(null),
                 new ExtensionVersion("test"), new TokenSettings(List.of(PROFILE), 0), webhooks());
-        application.answerOtherNodes(
-                new InTrials(application.localApplication(() -> checks, this::work, null), schema, checks.values(), config));
-        role.ifMember(member -> {
+        start.answerOtherNodes(
+                new InTrials(start.localApplication(() -> checks, this::work, null), schema, checks.values(), config));
+        if (node instanceof MemberNode member) {
             PlannedChangeLifecycle.start(embedded, member, client::writer);
             member.answerPeers(question -> api.answer(question).subscribeAsCompletionStage());
-        });
+        }
     }
 
-    private static SmallRyeConfig configuration(EmbeddedNode embedded, Schema schema, Deployment deployment) {
+    private static SmallRyeConfig configuration(StartSequence start, Schema schema, Deployment deployment) {
         SmallRyeConfigBuilder builder = new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile(PROFILE)
-                .withSources(new PropertiesConfigSource(embedded.settings().initial(), "the settings of the node", 250),
+                .withSources(new PropertiesConfigSource(start.node().settings().initial(), "the settings of the node", 250),
                         new PropertiesConfigSource(deployment.mounted(), "file:/deployments/config/application.properties",
                                 260))
                 .withDefaultValues(deployment.defaults())
                 // Quarkus has further mappings with this prefix.
                 .withMapping(RaftConfigBuildTimeConfig.class).withMappingIgnore("quarkus.raft-config.**");
         RaftConfigSourceFactory factory = new RaftConfigSourceFactory(builder);
-        return builder.withSources((ConfigSourceFactory) context -> factory.sourcesOf(embedded, schema, context)).build();
+        return builder.withSources((ConfigSourceFactory) context -> factory.sourcesOf(start, schema, context)).build();
     }
 
     private WebhookOperations webhooks() {
@@ -247,12 +245,12 @@ public final class WiredNode {
     }
 
     public ApplicationBuild build() {
-        return application.build();
+        return start.build();
     }
 
     /** What it reports for the list of applications. */
     public BuildInstances condition() {
-        return application.condition();
+        return application.reports().condition();
     }
 
     public Node node() {
@@ -277,12 +275,12 @@ public final class WiredNode {
 
     /** What this instance has to report in the list of applications. */
     public List<String> warnings() {
-        return application.condition().warnings();
+        return application.reports().condition().warnings();
     }
 
     /** What the application would report if its start had failed. */
     public StartInputs startInputs() {
-        return sourcePhase.attempt().inputs();
+        return start.sourceParts().attempt().inputs();
     }
 
     /** What {@code @ConfigProperty} reads. */
@@ -292,19 +290,20 @@ public final class WiredNode {
 
     /** @param listener is called whenever {@link #config} may have changed */
     public void onChange(Runnable listener) {
-        sourcePhase.afterEachChange(state -> listener.run());
+        start.sourceParts().state().afterEachChange(state -> listener.run());
     }
 
     /** Calls {@code observer} on {@code pool}, as {@link ConfigEvents} does with those of an application. */
     public void observe(Executor pool, Consumer<ConfigChanged> observer) {
-        ChangeNotifier notifier = new ChangeNotifier((event, concerns) -> observer.accept(event), application.view(),
-                sourcePhase.values().state().get(), embedded.retryingOn(pool), () -> false);
-        sourcePhase.afterEachChange(notifier::update);
+        ChangeNotifier notifier = new ChangeNotifier((event, concerns) -> observer.accept(event), start.view(),
+                start.sourceParts().state().get(), embedded.retryingOn(pool), () -> false);
+        start.sourceParts().state().afterEachChange(notifier::update);
     }
 
     /** From now on, this follower reports its {@link #condition} to the members. */
     public void startReports() {
-        new ConditionReporter(application, (FollowerNode) node).start();
+        new ConditionReporter((FollowerNode) node, this::condition, start.configParts().components(), embedded::later)
+                .start(start.sourceParts().state(), embedded::onNotifier);
     }
 
     /** The values as they are stored, by name, with those of plans and proposals. */
@@ -315,7 +314,7 @@ public final class WiredNode {
 
     /** What a bean gets that injects it. The producer finds its node in a static field. */
     public ConfigSnapshot injectedSnapshot() {
-        RaftConfigHolder.set(embedded);
+        RaftConfigHolder.set(start);
         try {
             return new RaftConfigProducers().snapshot();
         } finally {

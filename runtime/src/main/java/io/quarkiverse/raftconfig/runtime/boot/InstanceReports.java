@@ -1,0 +1,56 @@
+package io.quarkiverse.raftconfig.runtime.boot;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
+import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
+import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
+import io.quarkiverse.raftconfig.runtime.answer.InvalidValueFinder;
+import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
+import io.quarkiverse.raftconfig.runtime.uses.PropertyReaderFinder;
+import io.quarkiverse.raftconfig.runtime.uses.StoredVariables;
+import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+
+/** What this instance of the application reports about itself to the members. */
+public record InstanceReports(Node node, SecretEncryption encryption, StartupValues values, List<String> profiles,
+        LiveComponentRegistry components, SettingWarnings settingWarnings, PropertyReaderFinder readers, UsageReporter usage,
+        InvalidValueFinder invalidValues) {
+
+    /** Whether this instance needs a restart, and which places can't use the stored values. May block. */
+    BuildInstances condition() {
+        String id = node.status().nodeName();
+        Map<FailedReader, List<String>> failed = new HashMap<>();
+        List<RejectedValues> rejections = components.rejections();
+        // A value that a live bean or setting has rejected is not reported twice.
+        Stream.concat(rejections.stream(), invalidValues.find().stream()
+                .filter(invalid -> rejections.stream().noneMatch(it -> it.names().containsAll(invalid.names()))))
+                .forEach(rejection -> failed
+                        .computeIfAbsent(new FailedReader(rejection.place(), rejection.reason()), reader -> new ArrayList<>())
+                        .addAll(rejection.names()));
+        List<String> warnings = new ArrayList<>(settingWarnings.find());
+        warnings.addAll(new StoredVariables(usage.schema(), usage.usageAnalyzer(), profiles)
+                .warnings(node.state().visible().table().properties()));
+        return BuildInstances
+                .one(id, node.state().revision(), usage.outdatedValueFinder().find(name -> true).keySet(),
+                        failed.keySet())
+                .with(failed, values.areAll() ? Map.of() : Map.of(id, values.setting()))
+                .withWarnings(warnings);
+    }
+
+    /** Synchronized, so that an older report can't overtake a newer one. */
+    synchronized void reportConstraints() {
+        BuildConstraints buildConstraints = new BuildConstraints(readers.heldOnlyHere(),
+                new TreeSet<>(encryption.keyIds()), usage.usageAnalyzer().usedNames());
+        NodeEventLoop.unlessStopped(() -> node.reportConstraints(buildConstraints));
+    }
+}
