@@ -75,8 +75,6 @@
         <jspecify.version>1.0.0</jspecify.version>
         <assertj.version>3.27.6</assertj.version>
         <archunit.version>1.4.1</archunit.version>
-        <jazzer.version>0.30.0</jazzer.version>
-        <jmh.version>1.37</jmh.version>
         <!-- The library of the web console, in JavaScript. -->
         <lit-html.version>3.3.3</lit-html.version>
 
@@ -88,12 +86,6 @@
         <surefire-plugin.version>3.5.3</surefire-plugin.version>
         <shade-plugin.version>3.6.2</shade-plugin.version>
         <exec-plugin.version>3.6.2</exec-plugin.version>
-        <pitest.version>1.30.2</pitest.version>
-        <pitest-junit5.version>1.2.3</pitest-junit5.version>
-        <jacoco.version>0.8.15</jacoco.version>
-        <standardwebhooks.version>1.3.0</standardwebhooks.version>
-        <playwright.version>1.64.0</playwright.version>
-        <keycloak.version>26.7.3</keycloak.version>
         <format.goal>format</format.goal>
         <impsort.goal>sort</impsort.goal>
         <!-- Tests of Quarkus run code once, in new class loaders: to optimize and to verify it would take more time than it saves.
@@ -242,21 +234,6 @@
                 <artifactId>archunit</artifactId>
                 <version>${archunit.version}</version>
             </dependency>
-            <dependency>
-                <groupId>com.code-intelligence</groupId>
-                <artifactId>jazzer</artifactId>
-                <version>${jazzer.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>org.openjdk.jmh</groupId>
-                <artifactId>jmh-core</artifactId>
-                <version>${jmh.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>org.openjdk.jmh</groupId>
-                <artifactId>jmh-generator-annprocess</artifactId>
-                <version>${jmh.version}</version>
-            </dependency>
         </dependencies>
     </dependencyManagement>
 
@@ -364,23 +341,6 @@
                     </configuration>
                 </plugin>
                 <plugin>
-                    <artifactId>maven-failsafe-plugin</artifactId>
-                    <version>${surefire-plugin.version}</version>
-                    <configuration>
-                        <systemPropertyVariables>
-                            <java.util.logging.manager>${test.log-manager}</java.util.logging.manager>
-                        </systemPropertyVariables>
-                    </configuration>
-                    <executions>
-                        <execution>
-                            <goals>
-                                <goal>integration-test</goal>
-                                <goal>verify</goal>
-                            </goals>
-                        </execution>
-                    </executions>
-                </plugin>
-                <plugin>
                     <artifactId>maven-install-plugin</artifactId>
                     <version>3.1.4</version>
                 </plugin>
@@ -395,10 +355,6 @@
                 <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
                     <version>3.8.1</version>
-                </plugin>
-                <plugin>
-                    <artifactId>maven-toolchains-plugin</artifactId>
-                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <!-- Shares Ports as a source file, because ./mvnw -pl runtime test would not build a separate module. -->

@@ -34,6 +34,13 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <!-- All sources of these modules are test code. -->
         <errorprone.of-main>${errorprone.of-tests}</errorprone.of-main>
+
+        <!-- Outside the Quarkus BOM. -->
+        <jazzer.version>0.30.0</jazzer.version>
+        <jmh.version>1.37</jmh.version>
+        <keycloak.version>26.7.3</keycloak.version>
+        <playwright.version>1.64.0</playwright.version>
+        <standardwebhooks.version>1.3.0</standardwebhooks.version>
     </properties>
 
     <dependencyManagement>
@@ -70,6 +77,21 @@
                     </exclusion>
                 </exclusions>
             </dependency>
+            <dependency>
+                <groupId>com.code-intelligence</groupId>
+                <artifactId>jazzer</artifactId>
+                <version>${jazzer.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.openjdk.jmh</groupId>
+                <artifactId>jmh-core</artifactId>
+                <version>${jmh.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.openjdk.jmh</groupId>
+                <artifactId>jmh-generator-annprocess</artifactId>
+                <version>${jmh.version}</version>
+            </dependency>
         </dependencies>
     </dependencyManagement>
 
@@ -79,6 +101,34 @@
             <artifactId>jspecify</artifactId>
         </dependency>
     </dependencies>
+
+    <build>
+        <pluginManagement>
+            <plugins>
+                <plugin>
+                    <artifactId>maven-failsafe-plugin</artifactId>
+                    <version>${surefire-plugin.version}</version>
+                    <configuration>
+                        <systemPropertyVariables>
+                            <java.util.logging.manager>${test.log-manager}</java.util.logging.manager>
+                        </systemPropertyVariables>
+                    </configuration>
+                    <executions>
+                        <execution>
+                            <goals>
+                                <goal>integration-test</goal>
+                                <goal>verify</goal>
+                            </goals>
+                        </execution>
+                    </executions>
+                </plugin>
+                <plugin>
+                    <artifactId>maven-toolchains-plugin</artifactId>
+                    <version>3.2.0</version>
+                </plugin>
+            </plugins>
+        </pluginManagement>
+    </build>
 
     <profiles>
         <profile>

@@ -18,6 +18,10 @@
         <forkCount>4</forkCount>
         <quarkus-4.directory>${project.build.directory}/quarkus-4</quarkus-4.directory>
         <other-digits.phase>test</other-digits.phase>
+        <!-- For the profiles that measure the tests. -->
+        <pitest.version>1.30.2</pitest.version>
+        <pitest-junit5.version>1.2.3</pitest-junit5.version>
+        <jacoco.version>0.8.15</jacoco.version>
     </properties>
 
     <dependencies>
