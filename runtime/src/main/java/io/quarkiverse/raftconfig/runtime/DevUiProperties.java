@@ -140,7 +140,8 @@ public class DevUiProperties {
     }
 
     private static @Nullable String source(OverrideResolver.Winner winner) {
-        return winner.isReplicated() ? "stored" : winner.ordinal() == Integer.MIN_VALUE ? "default" : winner.source();
+        String ofDeployed = winner.ordinal() == Integer.MIN_VALUE ? "default" : winner.source();
+        return winner.isReplicated() ? "stored" : ofDeployed;
     }
 
     private List<String> notes(Property stored, PropertyUsage usage) {

@@ -98,7 +98,8 @@ record FollowerSettingsValidator(RaftConfigSettings settings, int peerPort, Peer
     private void checkPort() {
         RaftConfigSettings.Followers followers = settings.followers();
         int port = followers.port().orElse(0);
-        if (problems.range("followers.port", port, 0, 65_535) && port != 0 && port == peerPort && settings.follow().isEmpty()) {
+        boolean isPeerPort = port != 0 && port == peerPort && settings.follow().isEmpty();
+        if (problems.range("followers.port", port, 0, 65_535) && isPeerPort) {
             problems.add("followers.port",
                     "is the same as " + key("peer.port") + ". Set another port: followers need one of their own");
         }

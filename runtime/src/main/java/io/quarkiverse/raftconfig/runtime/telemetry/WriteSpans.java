@@ -77,7 +77,7 @@ public final class WriteSpans implements WriteTracer {
 
     /** For the OpenTelemetry of the application, which may be switched off. */
     public static WriteSpans ofApplication(EmbeddedNode node) {
-        return new WriteSpans(node.status().nodeName(), node::isOnLoop, () -> {
+        return new WriteSpans(node.status().identity().nodeId().value(), node::isOnLoop, () -> {
             InstanceHandle<OpenTelemetry> handle = Arc.container().instance(OpenTelemetry.class);
             return handle.isAvailable() ? handle.get() : OpenTelemetry.noop();
         });
