@@ -170,11 +170,16 @@ public final class Demo {
     private void showHealth() {
         for (Replica process : Stream.concat(cluster.alive().stream(), orders.stream()).toList()) {
             JsonNode health = Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(
-                    () -> process.get("/q/health/group/raft-config").json().at("/checks/0/data"),
+                    () -> dataOfOurCheck(process.get("/q/health/group/raft-config").json()),
                     it -> cluster.alive().stream().anyMatch(member -> member.id().equals(it.path("leader").asText())));
             print("%-8s  /q/health: leader %s, term %s, commitIndex %s", process.id(), health.path("leader").asText(),
                     health.path("term"), health.path("commitIndex"));
         }
+    }
+
+    private static JsonNode dataOfOurCheck(JsonNode health) {
+        return health.findParents("name").stream().filter(check -> check.path("name").asText().equals("raft-config"))
+                .findFirst().orElse(health).path("data");
     }
 
     private void introduce(Replica process, String role) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -41,6 +42,12 @@ class DemoIT {
                 "6  kill -9", "leads now", "two cups cost 23.65 EUR", "orders-2  offers 25 % off",
                 "orders-2  /q/health: leader ",
                 "All replicas stopped.");
+
+        // and has the lines that the README shows for its first command
+        Tutorial.Step first = Tutorial.read("README.md").steps().get(0);
+        assertThat(first.commands()).isEqualTo("./demo\n");
+        assertThat(run.transcript.lines().map(String::strip)).containsSubsequence(
+                Objects.requireNonNull(first.output()).lines().filter(it -> !it.equals("…")).map(String::strip).toList());
 
         // and the wrong address has reached only one instance
         assertThat(run.transcript).containsOnlyOnce(" 0 payments failed");

@@ -121,7 +121,9 @@ class TutorialsIT {
     @Test
     @Order(4)
     void theReadmeInANewProject(@TempDir Path directory) throws IOException {
-        Tutorial readme = Tutorial.read("README.md");
+        Tutorial page = Tutorial.read("README.md");
+        // The first command is for the clone, and DemoIT compares its output.
+        Tutorial readme = new Tutorial(page.steps().subList(1, page.steps().size()), page.excerpts());
         int http = threeFreePorts();
         String members = readme.excerpts().get(2).replace(":742", ":" + threeFreePorts());
 
