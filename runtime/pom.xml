@@ -334,7 +334,7 @@
                                 <include>io/quarkiverse/raftconfig/history/**</include>
                                 <include>io/quarkiverse/raftconfig/cluster/node/**</include>
                                 <include>io/quarkiverse/raftconfig/sim/**</include>
-                                <include>io/quarkiverse/raftconfig/cluster/follow/GoldenFrames.class</include>
+                                <include>io/quarkiverse/raftconfig/fleet/followers/GoldenFrames.class</include>
                                 <include>io/quarkiverse/raftconfig/writes/client/AnyThread.class</include>
                                 <include>io/quarkiverse/raftconfig/writes/client/*Node*.class</include>
                                 <include>io/quarkiverse/raftconfig/runtime/settings/TestSettings*.class</include>
@@ -569,6 +569,8 @@
                             <targetClasses>
                                 <param>io.quarkiverse.raftconfig.raft.*</param>
                                 <param>io.quarkiverse.raftconfig.properties.name.*</param>
+                                <param>io.quarkiverse.raftconfig.properties.bytes.*</param>
+                                <param>io.quarkiverse.raftconfig.properties.command.*</param>
                                 <param>io.quarkiverse.raftconfig.properties.state.*</param>
                             </targetClasses>
                             <excludedClasses>
@@ -577,6 +579,8 @@
                             <targetTests>
                                 <param>io.quarkiverse.raftconfig.raft.*</param>
                                 <param>io.quarkiverse.raftconfig.properties.name.*</param>
+                                <param>io.quarkiverse.raftconfig.properties.bytes.*</param>
+                                <param>io.quarkiverse.raftconfig.properties.command.*</param>
                                 <param>io.quarkiverse.raftconfig.properties.state.*</param>
                             </targetTests>
                             <excludedTestClasses>

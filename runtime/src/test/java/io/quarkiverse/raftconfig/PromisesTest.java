@@ -31,8 +31,8 @@ import org.yaml.snakeyaml.Yaml;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
-import io.quarkiverse.raftconfig.reason.ContextArguments;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.ContextArguments;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.smallrye.config.WithDefault;

@@ -196,7 +196,7 @@ public final class RaftConfigProcessor {
                 .map(Map.Entry::getValue);
         Stream.concat(byCapability, byClass).sorted()
                 .forEach(type -> beans.produce(AdditionalBeanBuildItem.builder()
-                        .addBeanClass("io.quarkiverse.raftconfig.runtime.platform." + type)
+                        .addBeanClass("io.quarkiverse.raftconfig.runtime.extensions." + type)
                         .setDefaultScope(DotNames.SINGLETON).setUnremovable().build()));
     }
 

@@ -54,14 +54,14 @@ class ArchitectureTest {
     private static final String ROOT = "io.quarkiverse.raftconfig";
 
     /** The JDK, the null annotations, the messages and reasons, and the time limits unless their group comes later. */
-    private static final List<String> EVERYWHERE = List.of("java..", "org.jspecify..", ROOT + ".messages", ROOT + ".reason",
+    private static final List<String> EVERYWHERE = List.of("java..", "org.jspecify..", ROOT + ".messages", ROOT + ".rejection",
             ROOT + ".cluster");
 
     /** Each group uses only those before it. */
-    private static final List<String> GROUPS = List.of("raft", "properties", "cluster", "writes", "runtime");
+    private static final List<String> GROUPS = List.of("raft", "properties", "cluster", "fleet", "writes", "runtime");
 
     /** Beside the groups. Users name classes of {@code health} and {@code tool}, so these can't move into one. */
-    private static final List<String> OTHERS = List.of("", "compat", "messages", "reason", "health", "tool", "rest");
+    private static final List<String> OTHERS = List.of("", "compat", "messages", "rejection", "health", "tool", "rest");
 
     private static final String MICROPROFILE_CONFIG = "org.eclipse.microprofile.config..";
     private static final String SMALLRYE_CONFIG = "io.smallrye.config..";
@@ -77,33 +77,42 @@ class ArchitectureTest {
     private static Map<String, List<String>> arrows() {
         Map<String, List<String>> arrows = new TreeMap<>();
         arrows.put("", List.of(MICROPROFILE_CONFIG, MUTINY, "jakarta.inject..", "jakarta.enterprise.."));
-        arrows.put(".reason", List.of(ROOT));
+        arrows.put(".rejection", List.of(ROOT));
         arrows.put(".raft", List.of());
         arrows.put(".raft.codec", List.of(ours("raft")));
         arrows.put(".properties", List.of());
         arrows.put(".cluster", List.of(ROOT, ours("raft.codec")));
-        arrows.put(".properties.state", List.of(ROOT, ours("properties.name"), "org.pcollections.."));
+        arrows.put(".properties.bytes", List.of());
+        arrows.put(".properties.command", List.of(ROOT, ours("properties.name"), ours("properties.bytes")));
+        arrows.put(".properties.state",
+                and(List.of(ROOT, "org.pcollections.."), "properties.name", "properties.bytes", "properties.command"));
         arrows.put(".properties.name", List.of());
-        arrows.put(".cluster.ask.model", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"),
+        arrows.put(".fleet.checks.model", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"),
                 ours("properties.state")));
-        arrows.put(".cluster.follow", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"),
-                ours("properties.state"), ours("cluster.ask.model")));
-        arrows.put(".cluster.trial", List.of(ours("raft"), ours("cluster.follow"), ours("cluster.ask.model")));
+        List<String> followers = and(List.of(ROOT), "properties.name", "raft", "raft.codec", "properties.state",
+                "fleet.checks.model");
+        arrows.put(".fleet.followers", followers);
+        arrows.put(".fleet.followers.serving", and(followers, "fleet.followers"));
+        arrows.put(".fleet.followers.following", and(followers, "fleet.followers", "fleet.followers.serving"));
+        arrows.put(".fleet.followers.ports", and(List.of(), "raft", "cluster.ports", "properties.state"));
+        arrows.put(".fleet.trials", List.of(ours("raft"), ours("fleet.followers"), ours("fleet.checks.model")));
         arrows.put(".cluster.ports", List.of(ours("properties.name"), ours("raft"), ours("properties.state"), ROOT));
         List<String> node = List.of(ours("raft"), ours("cluster.ports"), ours("properties.state"), ROOT, "org.jboss.logging..");
         arrows.put(".cluster.node.host", node);
         arrows.put(".cluster.node.snapshot", and(node, "cluster.node.host"));
         arrows.put(".cluster.node.membership", and(node, "cluster.node.host"));
         arrows.put(".cluster.node.request", and(node, "cluster.node.host", "cluster.node.membership"));
-        arrows.put(".cluster.ask", and(node, "properties.name", "cluster.follow", "cluster.trial", "cluster.ask.model"));
-        arrows.put(".cluster.node.trial", and(node, "properties.name", "cluster.follow", "cluster.trial", "cluster.ask",
-                "cluster.ask.model"));
-        arrows.put(".cluster.node.feed",
-                and(node, "cluster.node", "cluster.node.host", "cluster.node.trial", "cluster.follow", "raft.codec",
-                        "cluster.ask", "cluster.ask.model"));
+        arrows.put(".fleet.checks", and(node, "properties.name", "fleet.followers", "fleet.trials", "fleet.checks.model"));
+        arrows.put(".fleet.trials.host", and(node, "properties.name", "fleet.followers", "fleet.trials", "fleet.checks",
+                "fleet.checks.model"));
+        arrows.put(".fleet.followers.host",
+                and(node, "cluster.node", "cluster.node.host", "fleet.trials.host", "fleet.followers", "raft.codec",
+                        "fleet.followers.serving", "fleet.followers.following", "fleet.followers.ports", "fleet",
+                        "fleet.checks", "fleet.checks.model"));
         arrows.put(".cluster.node",
-                and(node, "cluster.node.host", "cluster.node.snapshot", "cluster.node.membership", "cluster.node.request",
-                        "cluster.node.trial", "cluster.follow", "cluster.trial", "cluster.ask", "cluster.ask.model"));
+                and(node, "cluster.node.host", "cluster.node.snapshot", "cluster.node.membership", "cluster.node.request"));
+        arrows.put(".fleet",
+                and(node, "cluster.node", "fleet.trials.host", "fleet.followers", "fleet.checks", "fleet.checks.model"));
         List<String> disk = and(List.of("org.jboss.logging.."), "raft", "raft.codec", "cluster.ports");
         arrows.put(".cluster.disk", disk);
         arrows.put(".cluster.disk.mapdb", with(and(disk, "cluster.disk"), "org.mapdb..", "kotlin.."));
@@ -119,23 +128,24 @@ class ArchitectureTest {
                 "cluster.wire.tls", "raft", "raft.codec", "cluster.ports", "compat");
         arrows.put(".cluster.wire", wire);
         arrows.put(".cluster.wire.http2", and(wire, "cluster.wire"));
-        arrows.put(".cluster.wire.feed", and(wire, "cluster.wire"));
+        arrows.put(".fleet.followers.wire", and(wire, "cluster.wire", "fleet.followers.ports"));
         arrows.put(".properties.secrets",
                 List.of(ROOT, ours("properties.name"), ours("raft.codec"), ours("properties.state"), "javax.crypto..",
                         "org.jboss.logging.."));
-        arrows.put(".cluster.node.call",
-                and(node, "cluster.node", "cluster.node.feed", "cluster.node.trial", "cluster.follow", "cluster.ask",
-                        "cluster.ask.model"));
-        List<String> writes = with(and(node, "properties.name", "cluster.node", "cluster.node.call", "cluster.node.feed",
-                "cluster.node.trial", "properties.secrets", "cluster.follow", "cluster.trial", "cluster.ask",
-                "cluster.ask.model"), MUTINY);
+        arrows.put(".writes.call",
+                and(node, "cluster.node", "fleet", "fleet.followers.host", "fleet.trials.host", "fleet.followers",
+                        "fleet.checks",
+                        "fleet.checks.model"));
+        List<String> writes = with(and(node, "properties.name", "cluster.node", "writes.call", "fleet", "fleet.followers.host",
+                "fleet.trials.host", "properties.secrets", "fleet.followers", "fleet.trials", "fleet.checks",
+                "fleet.checks.model"), MUTINY);
         arrows.put(".writes.model", writes);
         arrows.put(".writes.rules", and(writes, "writes.model"));
         arrows.put(".writes.kinds", and(writes, "writes.model"));
         arrows.put(".writes.steps", and(writes, "writes.model", "writes.rules", "writes.kinds"));
         arrows.put(".writes", and(writes, "writes.model", "writes.rules", "writes.kinds", "writes.steps"));
         arrows.put(".writes.client",
-                with(and(node, "cluster.node", "cluster.node.call", "properties.secrets", "writes", "writes.model",
+                with(and(node, "cluster.node", "writes.call", "fleet", "properties.secrets", "writes", "writes.model",
                         "writes.rules", "writes.kinds", "writes.steps"), MUTINY));
         arrows.put(".runtime.source",
                 List.of(ROOT, ours("properties.name"), ours("properties.state"), ours("cluster.ports"), ours("writes.client"),
@@ -143,30 +153,31 @@ class ArchitectureTest {
                         MICROPROFILE_CONFIG, "jakarta.annotation..", "org.pcollections..", "org.jboss.logmanager.."));
         arrows.put(".runtime.schema",
                 List.of(ROOT, ours("properties.name"), ours("runtime.source"), ours("properties.state"),
-                        ours("cluster.ask.model"),
+                        ours("fleet.checks.model"),
                         ours("compat"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG, VALIDATION,
                         "io.smallrye.common.net..", "org.pcollections..", "io.smallrye.common.expression..",
                         "io.quarkus.arc.impl..", "io.quarkus.runtime"));
-        arrows.put(".runtime.uses",
-                and(List.of(ROOT, SMALLRYE_CONFIG), "properties.name", "properties.state", "cluster.ask.model",
+        arrows.put(".runtime.usage",
+                and(List.of(ROOT, SMALLRYE_CONFIG), "properties.name", "properties.state", "fleet.checks.model",
                         "runtime.source", "runtime.schema"));
         arrows.put(".runtime.live",
-                List.of(ROOT, ours("runtime.uses"), ours("cluster.ports"), "io.quarkus.runtime", ours("properties.name"),
+                List.of(ROOT, ours("runtime.usage"), ours("cluster.ports"), "io.quarkus.runtime", ours("properties.name"),
                         ours("runtime.schema"), ours("runtime.source"), ours("properties.state"),
-                        ours("cluster.trial"), SMALLRYE_CONFIG,
+                        ours("fleet.trials"), SMALLRYE_CONFIG,
                         MICROPROFILE_CONFIG,
                         MUTINY, "io.quarkus.arc..", "jakarta.."));
-        arrows.put(".runtime.answer",
+        arrows.put(".runtime.checks",
                 and(List.of(ROOT, "io.quarkus.arc", "jakarta.enterprise.."), "properties.name", "properties.state",
                         "properties.secrets",
-                        "cluster.ports", "cluster.follow", "cluster.trial", "cluster.ask", "cluster.ask.model", "cluster.node",
+                        "cluster.ports", "fleet.followers", "fleet.trials", "fleet.checks", "fleet.checks.model",
+                        "cluster.node",
                         "writes.rules",
-                        "runtime.source", "runtime.schema", "runtime.uses"));
-        arrows.put(".runtime.platform",
+                        "runtime.source", "runtime.schema", "runtime.usage"));
+        arrows.put(".runtime.extensions",
                 List.of(ROOT, ours("properties.name"), ours("runtime.schema"), ours("runtime.source"), ours("runtime.live"),
                         ours("runtime.settings"), ours("cluster.ports"), ours("properties.state"),
-                        ours("cluster.trial"), "javax.sql", MUTINY, "io.quarkus.cache..",
+                        ours("fleet.trials"), "javax.sql", MUTINY, "io.quarkus.cache..",
                         SMALLRYE_CONFIG, MICROPROFILE_CONFIG,
                         "org.eclipse.microprofile.rest.client..", "org.eclipse.microprofile.faulttolerance..", "io.quarkus.arc",
                         ours("compat"), "jakarta..", "io.quarkus.scheduler..",
@@ -179,7 +190,7 @@ class ArchitectureTest {
                 and(List.of(ROOT, SMALLRYE_CONFIG, MICROPROFILE_CONFIG, "io.quarkus.runtime..",
                         "io.quarkus.tls.runtime.config"),
                         "raft", "raft.codec", "properties.name", "properties.state", "cluster.ports", "properties.secrets",
-                        "writes.rules", "cluster.follow", "runtime.source", "cluster.wire", "cluster.wire.feed",
+                        "writes.rules", "fleet.followers", "runtime.source", "cluster.wire", "fleet.followers.wire",
                         "cluster.wire.tls"));
         arrows.put(".rest.compat", List.of("io.vertx.core..", "io.vertx.ext.web..", "io.netty.channel..",
                 "org.jboss.resteasy.reactive.server.."));
@@ -200,17 +211,19 @@ class ArchitectureTest {
         arrows.put(".rest.stream", and(http, "rest.http", "rest.access", "rest.compat"));
         arrows.put(".rest.spring", and(http, "rest.http", "rest.access", "properties.secrets", "runtime.source"));
         arrows.put(".rest.cluster",
-                and(http, "rest.http", "rest.access", "cluster.node", "cluster.node.trial", "cluster.ports", "cluster.follow",
-                        "cluster.ask", "cluster.ask.model", "runtime.source", "runtime.schema", "runtime.uses",
+                and(http, "rest.http", "rest.access", "cluster.node", "fleet.trials.host", "cluster.ports", "fleet.followers",
+                        "fleet", "fleet.followers.ports", "fleet.checks", "fleet.checks.model", "runtime.source",
+                        "runtime.schema", "runtime.usage",
                         "properties.secrets"));
-        List<String> properties = and(http, "rest.http", "rest.access", "cluster.node", "cluster.node.trial", "cluster.ports",
-                "cluster.follow", "cluster.trial", "cluster.ask", "cluster.ask.model", "runtime.source", "runtime.schema",
-                "runtime.uses",
+        List<String> properties = and(http, "rest.http", "rest.access", "cluster.node", "fleet.trials.host", "cluster.ports",
+                "fleet", "fleet.followers", "fleet.trials", "fleet.checks", "fleet.checks.model", "runtime.source",
+                "runtime.schema",
+                "runtime.usage",
                 "properties.secrets");
         arrows.put(".rest.properties", properties);
         arrows.put(".rest.imports", and(properties, "rest.properties", "rest.files"));
         arrows.put(".rest.applications", and(properties, "rest.properties", "rest.cluster"));
-        arrows.put(".rest.webhooks", with(and(properties, "rest.properties", "rest.cluster", "cluster.node.call"),
+        arrows.put(".rest.webhooks", with(and(properties, "rest.properties", "rest.cluster", "writes.call"),
                 "javax.crypto..", "javax.net.ssl"));
         arrows.put(".rest",
                 with(and(properties, "rest.properties", "rest.imports", "rest.applications", "rest.files", "rest.stream",
@@ -218,13 +231,14 @@ class ArchitectureTest {
                         MICROPROFILE_CONFIG, "jakarta.inject..", "jakarta.annotation..",
                         "org.jboss.resteasy.reactive.server.spi"));
         arrows.put(".health", and(List.of("org.eclipse.microprofile.health..", "io.smallrye.health..", MUTINY,
-                "jakarta.inject..", "jakarta.enterprise.."), "cluster.node", "cluster.ports", "raft", "runtime.settings"));
+                "jakarta.inject..", "jakarta.enterprise.."), "cluster.node", "cluster.ports", "raft", "runtime.settings",
+                "fleet.followers.ports"));
         arrows.put(".runtime.trial",
                 and(List.of("org.eclipse.microprofile.health..", "io.vertx.core..", "io.vertx.ext.web",
                         "io.smallrye.common.vertx", "org.jboss.resteasy.reactive..", "io.grpc", "io.quarkus.grpc", "graphql..",
                         "io.smallrye.graphql.api", "io.smallrye.graphql.spi", "org.eclipse.microprofile.graphql",
                         "io.quarkus.security", "io.quarkus.runtime", "io.smallrye.health..", MUTINY,
-                        "io.quarkus.arc..", "jakarta.."), "cluster.ports", "cluster.trial", "health"));
+                        "io.quarkus.arc..", "jakarta.."), "cluster.ports", "fleet.trials", "health"));
         arrows.put(".tool",
                 List.of(ours("raft"), ours("raft.codec"), ours("properties.state"), ours("cluster.disk.."),
                         ours("cluster.ports"),
@@ -234,14 +248,17 @@ class ArchitectureTest {
         List<String> wiring = and(
                 List.of(ROOT, SMALLRYE_CONFIG, MICROPROFILE_CONFIG, MUTINY, "io.quarkus..", "jakarta..", "io.vertx.core",
                         "io.micrometer..", "io.opentelemetry..", "org.jboss.logging.."),
-                "runtime.settings", "properties.name", "raft", "properties.state", "cluster.follow", "cluster.trial",
-                "cluster.ports", "cluster.node", "cluster.node.feed", "cluster.node.trial",
+                "runtime.settings", "properties.name", "raft", "properties.state", "fleet..", "cluster.ports", "cluster.node",
                 "cluster.disk..", "cluster.wire..", "properties.secrets", "writes..",
-                "cluster.node.call", "runtime.source", "runtime.schema", "runtime.uses", "runtime.live",
-                "runtime.answer", "cluster.ask", "cluster.ask.model", "health", "tool");
+                "writes.call", "runtime.source", "runtime.schema", "runtime.usage", "runtime.live",
+                "runtime.checks", "health", "tool");
         arrows.put(".runtime.boot", wiring);
         arrows.put(".runtime.telemetry", and(wiring, "runtime.boot"));
         arrows.put(".runtime", and(wiring, "runtime.boot", "runtime.telemetry", "runtime.trial"));
+        // Everything that uses the state may use its commands, and catch the exception for wrong bytes.
+        arrows.replaceAll((name, imports) -> imports.contains(ours("properties.state"))
+                ? and(imports, "properties.command", "properties.bytes")
+                : imports);
         return arrows;
     }
 
@@ -326,15 +343,18 @@ class ArchitectureTest {
     @Test
     void theAlgorithmsKnowNoTimeThreadOrFile() {
         pure(ours("raft")).check(MAIN);
-        pure(ours("cluster.follow")).check(MAIN);
-        pure(ours("cluster.ask.model")).check(MAIN);
-        pure(ours("cluster.trial")).check(MAIN);
+        pure(ours("fleet.followers")).check(MAIN);
+        pure(ours("fleet.followers.serving")).check(MAIN);
+        pure(ours("fleet.followers.following")).check(MAIN);
+        pure(ours("fleet.checks.model")).check(MAIN);
+        pure(ours("fleet.trials")).check(MAIN);
     }
 
     /** All nodes must compute the same state, whatever their settings are. */
     @Test
     void theStateKnowsNoRulesForNames() {
-        noClasses().that().resideInAPackage(ours("properties.state")).should().dependOnClassesThat()
+        noClasses().that().resideInAnyPackage(ours("properties.state"), ours("properties.command")).should()
+                .dependOnClassesThat()
                 .areAssignableTo(NameRules.class)
                 .check(MAIN);
     }
@@ -345,7 +365,7 @@ class ArchitectureTest {
         Set<String> withoutNames = Set.of("visible", "revision", "repairs", "sizeBytes");
         noClasses().that()
                 .resideInAnyPackage(ours("rest.."), ours("writes.client"), ours("runtime.source"), ours("runtime.schema"),
-                        ours("runtime.uses"),
+                        ours("runtime.usage"),
                         ours("health"))
                 .should().accessTargetWhere(DescribedPredicate.describe("internal names",
                         (JavaAccess<?> access) -> access.getTargetOwner().isEquivalentTo(RecordKind.class)

@@ -1,13 +1,10 @@
 /**
- * Group 3 of 5: one node, with its disk, its links, its followers and its trials. Start reading at
+ * Group 3 of 6: the Raft node, with its disk and its links. Start reading at
  * {@code node.host.CoreHost.feed}, which gives one input to the algorithm and carries out the effects.
  * <ul>
- * <li>{@code node} hosts the algorithms;
+ * <li>{@code node} hosts the algorithm;
  * <li>{@code ports} has the interfaces through which a node reaches its disk, its peers and its threads;
- * <li>{@code disk} and {@code wire} implement them, with MapDB and with HTTP/2;
- * <li>{@code follow} is the algorithm of followers, which are not members;
- * <li>{@code trial} is the algorithm that tries values before they are written;
- * <li>{@code ask} asks the applications on all nodes whether they can use new values.
+ * <li>{@code disk} and {@code wire} implement them, with MapDB and with HTTP/2.
  * </ul>
  * {@link TimeLimits} says how long a node waits for others.
  * Only {@code disk} and {@code wire} touch files and sockets, so the same node runs in a process and in a simulation.

@@ -4,10 +4,10 @@ import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FollowerStatus;
 
 /** Decides from the status of the node why a health check is down. Each method returns null if the check is up. */
 record DownReasons(HealthDataSource health, NodeStatus status) {

@@ -4,8 +4,8 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 

@@ -13,8 +13,8 @@ import io.quarkiverse.raftconfig.NotFollowed;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.ask.model.PropertyUsage;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.fleet.checks.model.PropertyUsage;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
@@ -22,8 +22,8 @@ import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
-import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.usage.DeployedValues;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 
 /**
  * Lists and changes properties for the page in the Dev UI, which calls the public methods on a worker thread. It checks no

@@ -41,7 +41,7 @@ public class PlannedChangeLifecycle {
         AtomicReference<@Nullable Boolean> leads = new AtomicReference<>();
         DuePlans due = new DuePlans(member::state, () -> !node.stopping()
                 && Objects.requireNonNullElseGet(leads.get(), () -> member.status().role() == Role.LEADER),
-                writer, node.encryption(), member::clocks, member::stops,
+                writer, node.encryption(), member.clock()::read, member::stops,
                 (delay, task) -> node.later(delay, () -> member.workers().execute(task)));
         member.addListener(new NodeListener() {
             @Override

@@ -8,11 +8,11 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.fleet.followers.FeedTiming;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
 import io.quarkiverse.raftconfig.runtime.boot.StartSequence;

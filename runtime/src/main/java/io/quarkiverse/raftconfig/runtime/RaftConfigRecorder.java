@@ -12,19 +12,19 @@ import jakarta.validation.Validator;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
-import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
-import io.quarkiverse.raftconfig.runtime.answer.TrialHealthMonitor;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
 import io.quarkiverse.raftconfig.runtime.boot.MappingValidator;
 import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
+import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
+import io.quarkiverse.raftconfig.runtime.checks.TrialHealthMonitor;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.telemetry.NodeMetrics;
 import io.quarkiverse.raftconfig.runtime.telemetry.WriteSpans;
 import io.quarkiverse.raftconfig.runtime.trial.HttpRequestObserver;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.ShutdownContext;

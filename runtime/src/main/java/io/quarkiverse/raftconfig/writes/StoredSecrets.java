@@ -15,22 +15,22 @@ import java.util.stream.Stream;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption.Choice;
 import io.quarkiverse.raftconfig.properties.state.Features;
-import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.RecordKind.Encryption;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.call.Deadline;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.model.WriteErrors;
 import io.quarkiverse.raftconfig.writes.rules.SecretReaders;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
@@ -90,7 +90,8 @@ public record StoredSecrets(RetryingNodeClient nodeClient, WriteValidator valida
         }
         return nodeClient.askingOthers(() -> CheckRequest.ofUsage(state.revision(), names.stream()), false, true, deadline)
                 .thenAccept(checkResults -> WriteErrors
-                        .refuse(new SecretReaders(nodeClient.node(), validator).withoutKey(key.id(), names, checkResults)));
+                        .refuse(new SecretReaders(nodeClient.fleet().knownApplications(), validator).withoutKey(key.id(), names,
+                                checkResults)));
     }
 
     private SecretEncryption encryption() {

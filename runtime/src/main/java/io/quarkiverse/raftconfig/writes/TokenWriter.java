@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
-import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.fleet.followers.TokenAuthority;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Features;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.call.Deadline;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 
 /**
  * Creates and withdraws the tokens of applications. No property changes, so this is not a {@link Write}. The caller checks the
@@ -45,7 +45,7 @@ public record TokenWriter(RetryingNodeClient nodeClient) {
     public CompletableFuture<Created> create(String application, List<String> profiles, boolean isByAdmin, String by,
             @Nullable String comment,
             Duration timeout) {
-        TokenAuthority authority = nodeClient.node().followers().tokens();
+        TokenAuthority authority = nodeClient.fleet().followers().tokens();
         if (authority == null) {
             throw RejectedWrite
                     .conflict("A token needs quarkus.raft-config.peer.secret and quarkus.raft-config.followers.port. "

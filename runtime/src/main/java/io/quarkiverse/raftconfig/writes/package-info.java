@@ -1,7 +1,8 @@
 /**
- * Group 4 of 5: the way of every write, from what its caller means to the command in the log. Each of these packages uses only
+ * Group 5 of 6: the way of every write, from what its caller means to the command in the log. Each of these packages uses only
  * those before it:
  * <ul>
+ * <li>{@code call} calls the node from the threads of the application;
  * <li>{@code model} says what a write is;
  * <li>{@code rules} checks it;
  * <li>{@code kinds} has one class for each operation, such as an undo;

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
 

@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.node.Insides;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.raft.Membership;
 
 /**

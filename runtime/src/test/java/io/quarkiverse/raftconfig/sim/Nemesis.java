@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.sim.SimNetwork.Weather;
 
 /** Causes the faults of the schedule, and ends each when its time is over. */

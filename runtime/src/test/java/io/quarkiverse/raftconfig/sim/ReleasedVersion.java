@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
+import io.quarkiverse.raftconfig.properties.command.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.Entry;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;

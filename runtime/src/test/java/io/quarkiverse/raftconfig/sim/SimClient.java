@@ -18,10 +18,10 @@ import io.quarkiverse.raftconfig.history.Guard;
 import io.quarkiverse.raftconfig.history.History;
 import io.quarkiverse.raftconfig.history.Request;
 import io.quarkiverse.raftconfig.history.Response;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /**
  * A client that reads and writes properties, one after the other, through any node, each with a timeout. Some writes have an

@@ -2,8 +2,8 @@ package io.quarkiverse.raftconfig.sim;
 
 import java.util.SplittableRandom;
 
-import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
-import io.quarkiverse.raftconfig.properties.state.StoreLimits;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
 import io.quarkiverse.raftconfig.sim.SimNetwork.Weather;
 

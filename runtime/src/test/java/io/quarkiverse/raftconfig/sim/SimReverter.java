@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Rollback;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 
 /**
  * A client with properties of its own. It changes them together, depending on a comparison, and rolls them back. It does not

@@ -23,11 +23,12 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
 import io.quarkiverse.raftconfig.history.History;
 import io.quarkiverse.raftconfig.history.Verdict;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.FoundingMessage;
 import io.quarkiverse.raftconfig.raft.Message;
@@ -274,8 +275,8 @@ final class Simulation {
         SimLoop loop = new SimLoop(time, node.clock(), () -> stepped(node));
         SimStore store = new SimStore(node.disk(), new StoreJudge(node), lives.split());
         SimExecutors lanes = new SimExecutors(time, loop, new LaneDisk(node, lives.split()));
-        RaftNode raft = RaftNode.start(settings(node), new RaftNode.Ports(loop, lanes.executors(), store,
-                network.transport(node.number(), loop, versions.next(node)), new WorkTimeMetrics()), lives.split());
+        RaftNode raft = MemberFleet.start(settings(node), new RaftNode.Ports(loop, lanes.executors(), store,
+                network.transport(node.number(), loop, versions.next(node)), new WorkTimeMetrics()), lives.split()).node();
         node.life(new SimNode.Life(loop, lanes, store, raft));
         judge(invariant -> invariant.started(node));
     }

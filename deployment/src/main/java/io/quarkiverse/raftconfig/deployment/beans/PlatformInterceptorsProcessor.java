@@ -5,7 +5,7 @@ import org.jboss.jandex.DotName;
 
 import io.quarkiverse.raftconfig.runtime.WithoutReplicatedValues;
 import io.quarkiverse.raftconfig.runtime.WithoutReplicatedValuesInterceptor;
-import io.quarkiverse.raftconfig.runtime.platform.HeldValueInjection;
+import io.quarkiverse.raftconfig.runtime.extensions.HeldValueInjection;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;

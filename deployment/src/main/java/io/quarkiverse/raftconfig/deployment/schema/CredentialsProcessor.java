@@ -25,9 +25,9 @@ import io.quarkus.deployment.annotations.BuildStep;
  */
 public final class CredentialsProcessor {
 
-    private static final String PROVIDER = "io.quarkiverse.raftconfig.runtime.platform.StoredCredentialsProvider";
-    private static final String VALIDATOR = "io.quarkiverse.raftconfig.runtime.platform.CredentialsConfigValidator";
-    private static final String PROBE = "io.quarkiverse.raftconfig.runtime.platform.CredentialsTrialProbe";
+    private static final String PROVIDER = "io.quarkiverse.raftconfig.runtime.extensions.StoredCredentialsProvider";
+    private static final String VALIDATOR = "io.quarkiverse.raftconfig.runtime.extensions.CredentialsConfigValidator";
+    private static final String PROBE = "io.quarkiverse.raftconfig.runtime.extensions.CredentialsTrialProbe";
     private static final String CREDENTIALS = ".credentials-provider";
     private static final String BEAN = CREDENTIALS + "-name";
 

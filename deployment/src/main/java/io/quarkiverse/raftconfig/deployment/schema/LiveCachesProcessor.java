@@ -56,7 +56,7 @@ public final class LiveCachesProcessor {
             BuildProducer<RunTimeConfigurationDefaultBuildItem> defaults) {
         if (areLive(config, capabilities)) {
             beans.produce(
-                    AdditionalBeanBuildItem.builder().addBeanClass("io.quarkiverse.raftconfig.runtime.platform.LiveCaches")
+                    AdditionalBeanBuildItem.builder().addBeanClass("io.quarkiverse.raftconfig.runtime.extensions.LiveCaches")
                             .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
             LIMITS.forEach(it -> defaults.produce(new RunTimeConfigurationDefaultBuildItem(PREFIX + it.name, it.never)));
         }

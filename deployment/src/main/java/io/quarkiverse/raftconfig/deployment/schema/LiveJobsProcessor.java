@@ -5,7 +5,7 @@ import org.jboss.logging.Logger;
 
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
-import io.quarkiverse.raftconfig.runtime.platform.SchedulerInternals;
+import io.quarkiverse.raftconfig.runtime.extensions.SchedulerInternals;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.UnremovableBeanBuildItem;
@@ -23,7 +23,7 @@ import io.quarkus.deployment.builditem.nativeimage.ReflectiveClassBuildItem;
 public final class LiveJobsProcessor {
 
     private static final Logger LOG = Logger.getLogger(RaftConfigLog.CATEGORY + ".deployment.LiveJobsProcessor");
-    private static final String JOBS = "io.quarkiverse.raftconfig.runtime.platform.LiveJobs";
+    private static final String JOBS = "io.quarkiverse.raftconfig.runtime.extensions.LiveJobs";
 
     /** Not with Quartz: it can store its jobs, and share them with other instances. */
     private static boolean areWanted(RaftConfigBuildTimeConfig config, Capabilities capabilities) {

@@ -38,8 +38,9 @@ public final class LivePoolsProcessor {
     @BuildStep
     void bean(RaftConfigBuildTimeConfig config, Capabilities capabilities, BuildProducer<AdditionalBeanBuildItem> beans) {
         if (areLive(config, capabilities)) {
-            beans.produce(AdditionalBeanBuildItem.builder().addBeanClass("io.quarkiverse.raftconfig.runtime.platform.LivePools")
-                    .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
+            beans.produce(
+                    AdditionalBeanBuildItem.builder().addBeanClass("io.quarkiverse.raftconfig.runtime.extensions.LivePools")
+                            .setDefaultScope(DotNames.SINGLETON).setUnremovable().build());
         }
     }
 

@@ -29,7 +29,7 @@ public final class LiveRestClientsProcessor {
     static final DotName REST_CLIENT = DotName.createSimple("org.eclipse.microprofile.rest.client.inject.RestClient");
     private static final String LISTENER = "org.eclipse.microprofile.rest.client.spi.RestClientListener";
     /** By its name: this class can't be loaded without the extension. */
-    private static final String CLIENTS = "io.quarkiverse.raftconfig.runtime.platform.LiveRestClients";
+    private static final String CLIENTS = "io.quarkiverse.raftconfig.runtime.extensions.LiveRestClients";
 
     @BuildStep(onlyIf = RaftConfigEnabled.class)
     void restClients(RaftConfigBuildTimeConfig config, Capabilities capabilities, CombinedIndexBuildItem index,

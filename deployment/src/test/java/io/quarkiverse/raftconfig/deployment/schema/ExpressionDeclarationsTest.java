@@ -12,7 +12,7 @@ import jakarta.validation.constraints.Size;
 import org.jboss.jandex.Index;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
+import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkus.scheduler.Scheduled;
 import io.smallrye.config.PropertiesConfigSource;

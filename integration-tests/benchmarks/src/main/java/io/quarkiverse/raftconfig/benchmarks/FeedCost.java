@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 
 import org.awaitility.Awaitility;
 
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 

@@ -16,7 +16,7 @@ import org.awaitility.Awaitility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
 import io.quarkiverse.raftconfig.it.cluster.Replica;

@@ -25,11 +25,12 @@ import io.quarkiverse.raftconfig.cluster.wire.http2.HttpPeerTransport;
 import io.quarkiverse.raftconfig.cluster.wire.http2.PeerKeys;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
 import io.quarkiverse.raftconfig.it.Ports;
-import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.StoreLimits;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
 import io.quarkiverse.raftconfig.raft.Role;
@@ -141,8 +142,8 @@ final class InProcessCluster implements AutoCloseable {
                             settings.raft().electionTimeoutMillis(), TimeLimits.PRODUCTION),
                     security, new PeerKeys(List.of()), times);
             return new Node(loop,
-                    RaftNode.start(settings, new RaftNode.Ports(loop, threads.executors(), store, transport, times),
-                            new SecureRandom()));
+                    MemberFleet.start(settings, new RaftNode.Ports(loop, threads.executors(), store, transport, times),
+                            new SecureRandom()).node());
         }
     }
 }

@@ -23,16 +23,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
-import io.quarkiverse.raftconfig.cluster.wire.feed.FeedSettings;
-import io.quarkiverse.raftconfig.cluster.wire.feed.TcpFeedTransport;
 import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
+import io.quarkiverse.raftconfig.fleet.followers.wire.FeedSettings;
+import io.quarkiverse.raftconfig.fleet.followers.wire.TcpFeedTransport;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 

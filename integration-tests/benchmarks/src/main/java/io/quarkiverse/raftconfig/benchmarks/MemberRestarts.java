@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Percentiles;
 import io.quarkiverse.raftconfig.it.cluster.Replica;

@@ -24,12 +24,12 @@ import org.openjdk.jmh.annotations.Warmup;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LiveValue;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.TransactionCodec;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.StateDecrypter;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
 import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;

@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.it.cluster.Reply;

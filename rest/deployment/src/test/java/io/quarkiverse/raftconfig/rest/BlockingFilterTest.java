@@ -135,8 +135,8 @@ class BlockingFilterTest {
         for (int i = 0; i <= WriteBacklog.LATE_WRITES_MAX; i++) {
             withKey().contentType("text/plain").body("" + i).put(API + "properties/ended").then().statusCode(lessThan(300));
         }
-        long lateAtMillis = node.nowMillis() + node.limits().lateWriteMillis();
-        await().atMost(ONE_MINUTE).until(() -> node.nowMillis() > lateAtMillis);
+        long lateAtMillis = node.clock().nowMillis() + node.limits().lateWriteMillis();
+        await().atMost(ONE_MINUTE).until(() -> node.clock().nowMillis() > lateAtMillis);
 
         withKey().contentType("text/plain").body("last").put(API + "properties/ended").then().statusCode(200);
     }

@@ -18,10 +18,12 @@ import jakarta.ws.rs.core.UriInfo;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.rest.Route.Access;
 import io.quarkiverse.raftconfig.rest.access.Caller;
@@ -68,7 +70,7 @@ import io.quarkiverse.raftconfig.rest.webhooks.WebhookOperations;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.RoutingContext;
@@ -115,38 +117,39 @@ public class ApiResource {
             ExtensionVersion version,
             TokenSettings tokenSettings, WebhookOperations webhooks) {
         ConfigClient client = sharedClient.forHttp();
+        Fleet fleet = client.fleet();
         OverrideResolver overrideResolver = usageReporter.overrideResolver();
         WriteResponses writeResponses = new WriteResponses(node, client, usageReporter, build, settings.otherValues());
         this.limits = node.limits();
         this.budget = budget;
         this.runner = new OperationRunner(responses, new LargeResponseSender(intervals));
-        this.embedded = new EmbeddedStoreChecks(node, build);
+        this.embedded = new EmbeddedStoreChecks(fleet, build);
         this.reads = new PropertyReads(client);
         this.writes = new PropertyWrites(client, writeResponses);
         this.rollbacks = new RollbackOperations(writeResponses, client);
         this.undos = new UndoOperations(writeResponses, client);
         this.plans = new PlanOperations(writeResponses, client);
-        this.retirement = new ApplicationRetirement(node, client, writeResponses, tokenSettings);
-        this.proposals = new ProposalOperations(writeResponses, client, node, retirement::requireStopped);
-        this.history = new HistoryReads(client, node);
-        this.applications = new ApplicationReads(node, usageReporter.names());
+        this.retirement = new ApplicationRetirement(fleet, client, writeResponses, tokenSettings);
+        this.proposals = new ProposalOperations(writeResponses, client, retirement::requireStopped);
+        this.history = new HistoryReads(client);
+        this.applications = new ApplicationReads(fleet, usageReporter.names());
         this.files = new PropertyFiles(writeResponses, client, overrideResolver, usageReporter.usageAnalyzer(),
                 new OverrideSearch(client, usageReporter, build),
                 new VariableNames(node instanceof MemberNode ? applications::schemas
                         : isWanted -> Uni.createFrom()
                                 .item(isWanted.test(build) ? List.of(usageReporter.describe(values)) : List.of()),
                         build, client),
-                () -> node instanceof MemberNode member ? member.applications().builds() : List.of(build));
+                () -> fleet instanceof MemberFleet member ? member.applications().builds() : List.of(build));
         this.watches = new WatchReads(responses, client, intervals);
         this.spring = new SpringReads(client, overrideResolver);
-        this.status = new StatusReads(node, usageReporter.schema(), usageReporter.outdatedValueFinder(), components, client,
+        this.status = new StatusReads(fleet, usageReporter.schema(), usageReporter.outdatedValueFinder(), components, client,
                 version,
                 disk, settings);
         this.callers = new CallerReads();
         this.schema = new SchemaReads(usageReporter, values);
-        this.tokens = new ApplicationTokens(node, client, tokenSettings);
-        this.applicationList = new ApplicationList(node, tokens, client.validator().limits().store(), usageReporter.names());
-        this.effective = new EffectiveValueReads(node, client, usageReporter, components,
+        this.tokens = new ApplicationTokens(fleet, client, tokenSettings);
+        this.applicationList = new ApplicationList(fleet, tokens, client.validator().limits().store(), usageReporter.names());
+        this.effective = new EffectiveValueReads(fleet, client, usageReporter, components,
                 new DeployedValueViews(usageReporter, client, settings));
         this.backups = new BackupOperations(client, writeResponses, tokens::isValid);
         this.webhooks = webhooks;

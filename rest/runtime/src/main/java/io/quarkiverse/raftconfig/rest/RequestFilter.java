@@ -47,7 +47,7 @@ public class RequestFilter {
 
     public RequestFilter(Responses responses, Authentication authentication, ConfigClient client, MemoryBudget budget,
             StreamIntervals intervals, Node node) {
-        this.backlog = new WriteBacklog(node::nowMillis, node.limits().lateWriteMillis());
+        this.backlog = new WriteBacklog(node.clock()::nowMillis, node.limits().lateWriteMillis());
         this.budget = budget;
         this.intervals = intervals;
         this.responses = responses;

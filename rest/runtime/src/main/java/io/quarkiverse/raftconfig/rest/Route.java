@@ -17,8 +17,8 @@ import jakarta.ws.rs.Path;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.reason.CodedReason;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.vertx.core.http.HttpServerRequest;

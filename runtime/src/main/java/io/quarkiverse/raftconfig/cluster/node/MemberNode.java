@@ -4,25 +4,22 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
-import org.jspecify.annotations.Nullable;
-
-import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
-import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MessageReceiver;
 import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Position;
 
 /**
- * A node that is a member of the cluster, or is to become one: it has the log, and knows the other members and the running
- * applications. Stages fail with {@link RequestFailedException}.
+ * A node that is a member of the cluster, or is to become one: it has the log, and knows the other members. Stages fail with
+ * {@link RequestFailedException}.
  */
 public interface MemberNode extends Node {
     @Override
@@ -31,15 +28,10 @@ public interface MemberNode extends Node {
     }
 
     @Override
-    default @Nullable TokenScope scope() {
-        return null;
-    }
-
-    @Override
     MemberStatus status();
 
     /**
-     * How often all nodes were stopped and this node was the first to continue the log's time. {@link #logMillis} does not
+     * How often all nodes were stopped and this node was the first to continue the log's time. That time does not
      * count the time during such a stop.
      */
     int stops();
@@ -57,11 +49,14 @@ public interface MemberNode extends Node {
         return askLeader(request, OnHungDisk.WAIT);
     }
 
-    /** The applications on all members and followers. */
-    RunningApplications applications();
-
-    /** Lets instances on all nodes try values before they are written. This member coordinates the trial. */
-    CoordinatedTrial startTrial(CoordinatedTrial.Values values);
+    /**
+     * Sends a message whose meaning this node does not know to the {@link MessageReceiver} of other members.
+     *
+     * @param isForWrite whether a write waits for the answers. Such messages have a limit of their own, and others count as
+     *        reads
+     * @return the answers that arrive in time
+     */
+    CompletionStage<List<Bytes>> send(Predicate<NodeId> members, Bytes message, boolean isForWrite, long timeoutMillis);
 
     /**
      * Asks the application on another node.

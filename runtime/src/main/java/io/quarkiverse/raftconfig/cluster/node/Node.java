@@ -1,30 +1,18 @@
 package io.quarkiverse.raftconfig.cluster.node;
 
-import java.time.Instant;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
-import io.quarkiverse.raftconfig.cluster.ask.KnownApplications;
-import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
-import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
-import io.quarkiverse.raftconfig.cluster.node.trial.PastTrials;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.properties.state.Command;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.Command;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.TokenScope;
 
 /**
  * What the node of this process does in both roles. It is a {@link MemberNode} or a {@code FollowerNode}, which add what only
@@ -62,19 +50,6 @@ public interface Node {
         return readLinearizable(timeoutMillis);
     }
 
-    /** Sets the application on this node, which other nodes may ask from now on whether it can use new values. */
-    void runs(QueryableApplication application);
-
-    /** Announces what writes must know about the application on this node. Called before {@link #runs}, and after changes. */
-    void reportConstraints(BuildConstraints buildConstraints);
-
-    /**
-     * Reports to the members the current outcome of the start of the application on this node.
-     *
-     * @return completes when the report is sent, or can't be sent now
-     */
-    CompletionStage<Void> reportStart(InstanceStart start);
-
     /** Completes when this node has applied {@code revision}; fails as {@link #readLinearizable}. */
     CompletionStage<PublishedState> awaitRevision(long revision, long timeoutMillis);
 
@@ -86,32 +61,10 @@ public interface Node {
     /** Whether this node follows the cluster, and is not a member. That never changes while it runs. */
     boolean isFollower();
 
-    /** Which properties this node gets, if it follows with a token for one application; null if it gets all. */
-    @Nullable
-    TokenScope scope();
-
     /** The state as applied: one volatile read. */
     PublishedState state();
 
-    /**
-     * The log's time that the next write would get, as far as this node knows, in milliseconds since 1970. Idempotency keys
-     * expire by it.
-     */
-    long logMillis();
-
-    /** Whether {@link #logMillis} is that of the cluster. A member learns it after its start; a follower only estimates it. */
-    boolean knowsLogTime();
-
-    /** Milliseconds since 1970, by a clock that may be wrong. */
-    long wallClockMillis();
-
-    /** The wall clock and the log's time, as far as this node knows them. */
-    default Clocks clocks() {
-        return new Clocks(Instant.ofEpochMilli(wallClockMillis()), logMillis());
-    }
-
-    /** Monotonic milliseconds, by which this node measures timeouts. */
-    long nowMillis();
+    NodeClock clock();
 
     TimeLimits limits();
 
@@ -123,16 +76,6 @@ public interface Node {
 
     /** The status after the last change. */
     NodeStatus status();
-
-    KnownApplications knownApplications();
-
-    PastTrials pastTrials();
-
-    /** The followers of this node, without those of other members. */
-    ConnectedFollowers followers();
-
-    /** As {@link ConnectedFollowers#await}, for the followers of all members that can be reached. */
-    CompletionStage<FeedResponse.Awaited> awaitOnFollowers(long revision, long timeoutMillis);
 
     /** How many writes and changes of the cluster wait for their outcome. */
     int writesInProgress();

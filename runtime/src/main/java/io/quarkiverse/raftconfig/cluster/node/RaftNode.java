@@ -6,32 +6,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
-import io.quarkiverse.raftconfig.cluster.ask.KnownApplications;
-import io.quarkiverse.raftconfig.cluster.ask.MemberMessenger;
-import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
-import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
-import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrameCodec;
-import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.host.ListenerNotifier;
 import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
-import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
-import io.quarkiverse.raftconfig.cluster.node.trial.DownstreamNodes;
-import io.quarkiverse.raftconfig.cluster.node.trial.PastTrials;
-import io.quarkiverse.raftconfig.cluster.node.trial.TrialParticipantHost;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MessageReceiver;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
@@ -46,10 +31,9 @@ import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
-import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.command.Command;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.Features;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -70,11 +54,7 @@ public final class RaftNode implements MemberNode {
     private final Semaphore reads;
     private final Semaphore checks;
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    private final MemberMessenger messenger = this::askAboutFollowers;
-    private final RunningApplications applications;
-    private final TrialParticipantHost participant;
-    private final DownstreamNodes below;
-    private volatile ConnectedFollowers followers = ConnectedFollowers.NONE;
+    private final NodeClock clock;
 
     /**
      * The ports of a node. It closes store, transport and executors when its start fails, and when it is stopped. The caller
@@ -94,15 +74,7 @@ public final class RaftNode implements MemberNode {
         this.lifecycle = new NodeLifecycle(settings, ports, random, recovered, state, notifier);
         refuseForbiddenPeers(settings, lifecycle.status());
         this.requests = lifecycle.requests;
-        this.below = new DownstreamNodes(messenger, this::followers, () -> status().leader(), loop.limits());
-        this.applications = new RunningApplications(messenger, this::askForCheck, this::followers, loop,
-                settings.ownerCheckMillis());
-        this.participant = new TrialParticipantHost(status().identity().nodeId().value(), status().identity().storageId().low(),
-                loop);
-        requests.memberQueries().answerForFollowers(this::answerAboutFollowers, connected -> {
-            applications.connected(connected, member -> ports.transport().featureLevel(member) >= Features.EARLY_ANNOUNCEMENTS);
-            below.connected(connected);
-        });
+        this.clock = new NodeClock(loop::nowMillis, loop::wallClockMillis, lifecycle::logMillis, lifecycle::knowsLogTime);
         this.inFlightMax = settings.inFlightMax();
         this.writes = new Semaphore(inFlightMax);
         this.reads = new Semaphore(inFlightMax);
@@ -116,17 +88,15 @@ public final class RaftNode implements MemberNode {
     }
 
     /**
-     * Reads the store, on the calling thread, and begins to participate. On return {@link #state} shows the last known state;
-     * {@link #firstState} completes when there is one, or fails if the start fails after this.
+     * Reads the store, on the calling thread. On return {@link #state} shows the last known state.
      *
      * @param random draws election timeouts, and the id of a new cluster
      * @throws StoreDamagedException if the store is damaged
      * @throws PeersNotAllowedException if the store has a cluster of several nodes, and the settings allow none
      */
-    public static RaftNode start(NodeSettings settings, Ports ports, RandomGenerator random) {
-        RaftNode node;
+    public static RaftNode open(NodeSettings settings, Ports ports, RandomGenerator random) {
         try {
-            node = new RaftNode(settings, ports, random);
+            return new RaftNode(settings, ports, random);
         } catch (RuntimeException e) {
             FailedStartCleanup cleanup = new FailedStartCleanup();
             cleanup.add(ports.executors().close());
@@ -135,8 +105,12 @@ public final class RaftNode implements MemberNode {
             cleanup.runAfter(e);
             throw e;
         }
-        node.loop.execute(node.lifecycle::begin);
-        return node;
+    }
+
+    /** Begins to participate. {@link #firstState} completes when there is a state, or fails if the start fails. */
+    public void start(MessageReceiver receiver) {
+        requests.memberQueries().deliverTo(receiver);
+        loop.execute(lifecycle::begin);
     }
 
     @Override
@@ -231,28 +205,13 @@ public final class RaftNode implements MemberNode {
     }
 
     @Override
-    public long logMillis() {
-        return lifecycle.logMillis();
-    }
-
-    @Override
-    public boolean knowsLogTime() {
-        return lifecycle.knowsLogTime();
-    }
-
-    @Override
-    public long wallClockMillis() {
-        return loop.wallClockMillis();
-    }
-
-    @Override
     public int stops() {
         return lifecycle.stops();
     }
 
     @Override
-    public long nowMillis() {
-        return loop.nowMillis();
+    public NodeClock clock() {
+        return clock;
     }
 
     @Override
@@ -276,98 +235,9 @@ public final class RaftNode implements MemberNode {
     }
 
     @Override
-    public ConnectedFollowers followers() {
-        return followers;
-    }
-
-    @Override
-    public CompletionStage<FeedResponse.Awaited> awaitOnFollowers(long revision, long timeoutMillis) {
-        return followers.await(revision, timeoutMillis).thenCombine(
-                messenger.ask(member -> true, new FeedRequest.Await(revision), timeoutMillis),
-                (awaited, responses) -> responses.stream().filter(FeedResponse.Awaited.class::isInstance)
-                        .map(FeedResponse.Awaited.class::cast)
-                        .reduce(awaited, FeedResponse.Awaited::and));
-    }
-
-    private CompletionStage<List<Bytes>> askAboutFollowers(Predicate<NodeId> members, Bytes message, long timeoutMillis) {
-        return begin(reads, timeoutMillis,
-                deadline -> requests.memberQueries().askAboutFollowers(members, message, deadline));
-    }
-
-    private CompletionStage<List<Bytes>> askForCheck(Predicate<NodeId> members, Bytes message, long timeoutMillis) {
-        return begin(checks, timeoutMillis, deadline -> requests.memberQueries().askAboutFollowers(members, message, deadline));
-    }
-
-    private CompletionStage<Bytes> answerAboutFollowers(NodeId from, Bytes message) {
-        FeedFrame frame = FeedFrameCodec.decode(message);
-        CompletionStage<? extends FeedResponse> response;
-        if (frame instanceof FeedFrame.Builds report) {
-            applications.announced(from, report);
-            return CompletableFuture.completedFuture(message);
-        } else if (frame instanceof FeedFrame.Starts starts) {
-            var unused = applications.starts().add(starts.others());
-            return CompletableFuture.completedFuture(FeedFrameCodec.encode(FeedFrame.Starts.EMPTY));
-        } else if (frame instanceof FeedFrame.Census) {
-            return applications.census().thenApply(FeedFrameCodec::encode);
-        } else if (frame instanceof FeedFrame.Try request) {
-            return CompletableFuture.completedFuture(FeedFrameCodec.encode(participant.onTry(request, followers)));
-        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Await await) {
-            response = followers.await(await.revision(), FeedRequest.Await.shorter(ask.timeoutMillis()));
-        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
-            response = applications.answer(check, ask.timeoutMillis());
-        } else {
-            return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.CONFLICT,
-                    "this version does not know the question"));
-        }
-        return response.thenApply(it -> FeedFrameCodec.encode(new FeedFrame.Answer(0, it)));
-    }
-
-    @Override
-    public KnownApplications knownApplications() {
-        return applications;
-    }
-
-    @Override
-    public RunningApplications applications() {
-        return applications;
-    }
-
-    @Override
-    public void runs(QueryableApplication application) {
-        participant.runs(application);
-        applications.runs(application);
-        requests.memberQueries().catchUpWith(application::catchUpWith);
-    }
-
-    @Override
-    public void reportConstraints(BuildConstraints buildConstraints) {
-        applications.reportConstraints(buildConstraints);
-    }
-
-    @Override
-    public CompletionStage<Void> reportStart(InstanceStart start) {
-        return applications.starts().add(List.of(start));
-    }
-
-    @Override
-    public CoordinatedTrial startTrial(CoordinatedTrial.Values values) {
-        return new CoordinatedTrial(loop, participant, below, ThreadLocalRandom.current().nextLong(),
-                applications::expectedBuilds, values);
-    }
-
-    @Override
-    public PastTrials pastTrials() {
-        return participant;
-    }
-
-    /** @param own the followers of this member only */
-    public void serves(ConnectedFollowers own) {
-        applications.expectFollowers(caughtUp().thenApply(done -> state().visible().profiles()));
-        followers = own;
-        own.onNewBuilds(applications::announce);
-        own.onStarts(starts -> {
-            var unused = applications.starts().add(starts);
-        });
+    public CompletionStage<List<Bytes>> send(Predicate<NodeId> members, Bytes message, boolean isForWrite, long timeoutMillis) {
+        return begin(isForWrite ? checks : reads, timeoutMillis,
+                deadline -> requests.memberQueries().send(members, message, deadline));
     }
 
     @Override

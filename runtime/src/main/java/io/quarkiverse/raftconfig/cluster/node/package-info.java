@@ -1,5 +1,5 @@
 /**
- * {@link Node} is what members and followers have in common. {@link MemberNode} and {@code feed.FollowerNode} add the rest.
+ * {@link Node} is what members and followers have in common. {@link MemberNode} adds what only a member can do.
  * <p>
  * This package is also the host of the algorithm: {@link RaftNode} runs the core on one thread and carries out its effects
  * through the {@code ports}. Nothing here knows MapDB, Vert.x or Quarkus, so the same node runs in a process and in a
@@ -8,10 +8,7 @@
  * <li>{@code host} feeds the core, writes to the disk, and applies what is committed;
  * <li>{@code request} brings requests to the leader, and answers them there;
  * <li>{@code membership} founds a cluster, connects to its members, and adds and removes them;
- * <li>{@code snapshot} takes, sends and receives snapshots, and compares the states of the members;
- * <li>{@code trial} carries out trials;
- * <li>{@code feed} serves followers, and has the node of a follower;
- * <li>{@code call} calls a node from the threads of the application.
+ * <li>{@code snapshot} takes, sends and receives snapshots, and compares the states of the members.
  * </ul>
  * {@code NodeLifecycle} puts them together.
  */

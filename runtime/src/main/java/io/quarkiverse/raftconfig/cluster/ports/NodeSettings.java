@@ -4,8 +4,8 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
-import io.quarkiverse.raftconfig.properties.state.StoreLimits;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
 

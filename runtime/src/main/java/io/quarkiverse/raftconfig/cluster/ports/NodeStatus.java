@@ -6,7 +6,7 @@ import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.Role;
 
 /** A member or a follower at one moment, for health checks, metrics and {@code GET /status}. Immutable. */
-public sealed interface NodeStatus permits MemberStatus, FollowerStatus {
+public interface NodeStatus {
     NodeIdentity identity();
 
     default String nodeName() {

@@ -178,7 +178,7 @@ public sealed interface PeerRequest {
      * A frame of the followers' protocol, to another member; answered by {@link PeerResponse.OfFollowers}. The member answers
      * for its own application and for its followers.
      *
-     * @param message an encoded {@code cluster.follow.FeedFrame}: {@code Ask}, {@code Builds}, {@code Census} or {@code Try}
+     * @param message an encoded {@code fleet.followers.FeedFrame}: {@code Ask}, {@code Builds}, {@code Census} or {@code Try}
      */
     record OfFollowers(Bytes message) implements PeerRequest {
         @Override

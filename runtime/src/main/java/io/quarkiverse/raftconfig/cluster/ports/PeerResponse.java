@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quarkiverse.raftconfig.raft.Bytes;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 
 /** The answer to a {@link PeerRequest}. */
 public sealed interface PeerResponse {
@@ -36,7 +36,7 @@ public sealed interface PeerResponse {
     /**
      * The answer to a {@link PeerRequest.OfFollowers}.
      *
-     * @param message an encoded {@code cluster.follow.FeedFrame}: {@code Answer} to {@code Ask}, {@code Tried} to {@code Try},
+     * @param message an encoded {@code fleet.followers.FeedFrame}: {@code Answer} to {@code Ask}, {@code Tried} to {@code Try},
      *        the
      *        member's {@code Census} to an empty one, and the same message to {@code Builds}
      */

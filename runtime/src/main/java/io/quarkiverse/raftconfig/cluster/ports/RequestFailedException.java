@@ -4,7 +4,7 @@ import java.util.concurrent.CompletionException;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 
 /** A node could not carry out a request, or does not know its outcome. A rejection is a {@link RejectedWrite} instead. */
 public final class RequestFailedException extends RuntimeException {

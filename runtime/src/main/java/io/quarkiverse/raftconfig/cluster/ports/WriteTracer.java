@@ -4,7 +4,7 @@ import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 
 /** Shows writes in the application's traces. */
 public interface WriteTracer {

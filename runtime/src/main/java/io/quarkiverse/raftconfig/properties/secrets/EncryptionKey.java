@@ -13,7 +13,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
 
 /**

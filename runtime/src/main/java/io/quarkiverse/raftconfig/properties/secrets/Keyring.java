@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
 
 /** The keys that the settings of this node have. Immutable. */
 public final class Keyring {

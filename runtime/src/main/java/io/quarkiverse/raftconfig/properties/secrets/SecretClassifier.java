@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -21,7 +22,6 @@ import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.SecretMarks;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * Decides what is secret, for writes, imports, exports and responses (docs/design/security.md). Thread-safe.

@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.NextPlanStep;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
@@ -26,8 +28,6 @@ import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.RecordKind.Encryption;
 import io.quarkiverse.raftconfig.properties.state.ScopeProjection;
 import io.quarkiverse.raftconfig.properties.state.StateDecrypter;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * Encrypts the secrets of a write, and decrypts them for the application.

@@ -23,6 +23,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionCompacted;
+import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 
 /**

@@ -3,6 +3,19 @@ package io.quarkiverse.raftconfig.properties.state;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
+import io.quarkiverse.raftconfig.properties.bytes.ArraySlice;
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.bytes.StateReader;
+import io.quarkiverse.raftconfig.properties.bytes.StateWriter;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.Command;
+import io.quarkiverse.raftconfig.properties.command.RestorePart;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.SessionCommand;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.TransactionCodec;
+
 /** The bytes of a {@link Command}. The first is a version of {@link TransactionCodec}, or the type of another command. */
 public final class CommandCodec {
     private static final int RESTORE_PART = 64;

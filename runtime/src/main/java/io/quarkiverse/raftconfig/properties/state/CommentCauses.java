@@ -12,9 +12,11 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.properties.state.Cause.Detail;
-import io.quarkiverse.raftconfig.properties.state.Cause.Kind;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.Cause.Detail;
+import io.quarkiverse.raftconfig.properties.command.Cause.Kind;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
 
 /**
  * Derives the {@link Cause} of a revision that was made before causes were stored. No other class reads a comment to find out

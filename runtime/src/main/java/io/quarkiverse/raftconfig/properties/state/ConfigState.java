@@ -14,10 +14,20 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.properties.state.Outcome.NotRestored.Reason;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Secrecy;
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.command.Command;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Outcome.NotRestored.Reason;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.RequestFingerprint;
+import io.quarkiverse.raftconfig.properties.command.RestorePart;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.SessionCommand;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.StoredOutcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Secrecy;
 
 /**
  * The state machine. One thread applies commands. Any thread may call {@link #published}.
@@ -177,7 +187,7 @@ public final class ConfigState {
         lastApplied = index;
     }
 
-    /** The last entry that was applied here and has dropped the whole history ({@link HistoryLimits#NOTHING}); 0 for none. */
+    /** The last entry that was applied here and has dropped the whole history ({@code HistoryLimits.NOTHING}); 0 for none. */
     public long historyDroppedAt() {
         return historyDroppedAt;
     }

@@ -10,7 +10,9 @@ import org.pcollections.TreePMap;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 
 /**
  * A state with secrets in clear text: for the application and for writes, never for the HTTP API. What this node can't decrypt

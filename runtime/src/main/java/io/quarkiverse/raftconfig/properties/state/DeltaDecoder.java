@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.bytes.ArraySlice;
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.bytes.StateReader;
+import io.quarkiverse.raftconfig.properties.command.OutcomeCodec;
 
 /** Collects the parts of a delta from {@link DeltaEncoder}, and applies it to a follower's state when it is complete. */
 public final class DeltaDecoder {

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.bytes.StateWriter;
+import io.quarkiverse.raftconfig.properties.command.OutcomeCodec;
 
 /**
  * Encodes the differences between states for one follower, as steps that {@link DeltaDecoder} applies. A follower gets one step

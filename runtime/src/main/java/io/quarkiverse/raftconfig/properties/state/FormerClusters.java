@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.bytes.StateReader;
+
 /**
  * The clusters that this one has replaced, by recoveries and restores. Followers learn them from the members, and leave such a
  * cluster even if its nodes are still alive.

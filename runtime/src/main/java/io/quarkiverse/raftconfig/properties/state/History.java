@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionCompacted;
+import io.quarkiverse.raftconfig.properties.command.TransactionCodec;
 
 /**
  * The last revisions, up to the newest. Immutable.

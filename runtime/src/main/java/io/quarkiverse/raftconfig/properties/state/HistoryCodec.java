@@ -19,6 +19,10 @@ import org.pcollections.TreePMap;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.bytes.StateReader;
+import io.quarkiverse.raftconfig.properties.bytes.StateWriter;
+import io.quarkiverse.raftconfig.properties.command.OutcomeCodec;
 
 /**
  * The bytes of a {@link History}, a part of those of its state. Without a shown time, it equals the log's time.

@@ -4,6 +4,8 @@ import java.util.OptionalLong;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+
 /**
  * Decides what a full {@link History} drops. That depends only on the history and on the command. Part of the format.
  * <p>

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 
 /**
  * The properties as they would be after changes that nobody has made, so that a write can be checked. It has no history, and

@@ -4,6 +4,14 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.bytes.StateReader;
+import io.quarkiverse.raftconfig.properties.bytes.StateWriter;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.StoredOutcome;
+import io.quarkiverse.raftconfig.properties.command.StoredOutcomeCodec;
+
 /**
  * The stored result of a command with an idempotency key. It has no values: a retry contains them, and the fingerprint shows
  * whether it is the same command.

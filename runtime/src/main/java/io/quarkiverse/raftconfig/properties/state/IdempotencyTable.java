@@ -7,6 +7,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.bytes.StateReader;
+import io.quarkiverse.raftconfig.properties.bytes.StateWriter;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+
 /**
  * The outcomes of recent commands by idempotency key, the oldest first, so that a retry gets the first result. Immutable.
  *

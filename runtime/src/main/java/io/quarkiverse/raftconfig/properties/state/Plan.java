@@ -14,8 +14,9 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PlannedChange.Kind;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 
 /**
  * A planned change as it is stored: as a property of a profile that no application has. So every version replicates, checks and

@@ -10,6 +10,7 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.command.Cause;
 
 /**
  * What a revision has done to a plan. It is not stored, but follows from the history.

@@ -24,11 +24,15 @@ import io.quarkiverse.raftconfig.PlannedChange.Kind;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.SessionCommand;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Compare;
 import io.quarkiverse.raftconfig.properties.state.RecordKind.OnExport;
 import io.quarkiverse.raftconfig.properties.state.RecordKind.OnRollback;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 
 /**
  * Changes that begin later, or end by themselves. A property has at most one {@link Plan}.

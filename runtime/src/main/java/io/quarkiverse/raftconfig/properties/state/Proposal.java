@@ -22,9 +22,12 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.RequestFingerprint;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Compare;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 
 /**
  * Changes that wait for the approval of a second person. As a {@link Plan}, they are stored as properties of a profile that no

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * A kind of stored record. The state keeps all records in its table of properties, and the name of a record says which kind it
@@ -54,7 +54,7 @@ public abstract sealed class RecordKind permits RecordKind.PropertyKind, Plan.Pl
     public enum OnRollback {
         RESTORED,
         KEPT,
-        /** The command {@link Rollback} would restore it, so a rollback that concerns it is sent as a transaction. */
+        /** The command {@code Rollback} would restore it, so a rollback that concerns it is sent as a transaction. */
         KEPT_BY_TRANSACTION
     }
 

@@ -10,6 +10,11 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.bytes.StateReader;
+import io.quarkiverse.raftconfig.properties.bytes.StateWriter;
+import io.quarkiverse.raftconfig.properties.command.RestorePart;
+
 /**
  * The parts of an incomplete restore, which readers don't see. Immutable. They are kept until another restore begins or
  * something is written. Their size is limited by the limits of the store.

@@ -16,6 +16,9 @@ import org.pcollections.TreePMap;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 
 /**
  * The part of a state that one {@link TokenScope} covers. It has the revision of the whole state, so its history has gaps:

@@ -12,6 +12,9 @@ import org.pcollections.TreePMap;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.properties.bytes.StateReader;
+import io.quarkiverse.raftconfig.properties.bytes.StateWriter;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.SecretNames;
 

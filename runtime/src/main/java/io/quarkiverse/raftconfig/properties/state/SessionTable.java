@@ -3,6 +3,13 @@ package io.quarkiverse.raftconfig.properties.state;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.bytes.StateReader;
+import io.quarkiverse.raftconfig.properties.bytes.StateWriter;
+import io.quarkiverse.raftconfig.properties.command.SessionCommand;
+import io.quarkiverse.raftconfig.properties.command.StoredOutcome;
+import io.quarkiverse.raftconfig.properties.command.StoredOutcomeCodec;
+
 /**
  * The last write of each client session, so that a repeated {@link SessionCommand} is not applied twice. The longest idle
  * session comes first. Immutable.

@@ -11,6 +11,7 @@ import org.pcollections.TreePMap;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
 
 /**
  * Decrypts the states of a node for its application. Values that can't be decrypted are left out. Only the newest state is

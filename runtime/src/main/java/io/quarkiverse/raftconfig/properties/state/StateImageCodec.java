@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.bytes.StateReader;
+import io.quarkiverse.raftconfig.properties.bytes.StateWriter;
+import io.quarkiverse.raftconfig.properties.command.OutcomeCodec;
 
 /**
  * Encodes and decodes a whole state, for snapshots and backups. If a change shows another time than the log's, the version is

@@ -12,9 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.properties.command.Command;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.RestorePart;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.SessionCommand;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.TransactionCodec;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * The room that is left in the store. Applying a command can't check the limits, because it reads no setting. So the leader

@@ -12,6 +12,10 @@ import org.pcollections.TreePMap;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.bytes.StateReader;
+import io.quarkiverse.raftconfig.properties.bytes.StateWriter;
+import io.quarkiverse.raftconfig.properties.command.Cause;
 
 /**
  * The {@link Cause} of each revision since the cluster has reached the feature level that stores causes. Immutable.

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 
 /**
  * The stored record of a token for one application. It is enough to recognize the token, but not to recreate it. It is

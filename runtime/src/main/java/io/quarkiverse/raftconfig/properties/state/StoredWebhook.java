@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * An endpoint that gets the events of one application, or of the whole store. Like a {@link StoredToken}, it is stored under

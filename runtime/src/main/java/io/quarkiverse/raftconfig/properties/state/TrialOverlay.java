@@ -4,7 +4,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 
 /**
  * Values that the application of a node tries, though nobody has stored them: they hide the stored ones, as if they had been

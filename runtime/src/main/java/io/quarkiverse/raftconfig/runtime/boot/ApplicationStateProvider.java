@@ -11,16 +11,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TrialOverlay;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 
@@ -76,7 +76,7 @@ public final class ApplicationStateProvider implements Supplier<StateWithTrial> 
         });
     }
 
-    /** See {@link io.quarkiverse.raftconfig.cluster.ask.QueryableApplication#tries}. */
+    /** See {@link io.quarkiverse.raftconfig.fleet.checks.QueryableApplication#tries}. */
     void tries(FeedFrame.@Nullable Try trial) {
         if (trial == null || trial.changes() == null) {
             tried.end(stored());

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
@@ -21,15 +19,18 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.RetryingExecutor;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.health.HealthDataSource;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
-import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
+import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
@@ -37,6 +38,7 @@ import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private final ValidatedSettings settings;
     private final NodeResources resources;
+    private final Fleet fleet;
     private final Node node;
     private final SecretEncryption encryption;
     private final LoopMonitor monitor;
@@ -48,16 +50,21 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private volatile boolean stopping;
     private volatile boolean settled;
 
-    EmbeddedNode(ValidatedSettings settings, NodeResources resources, Node node, SecretEncryption encryption,
+    EmbeddedNode(ValidatedSettings settings, NodeResources resources, Fleet fleet, SecretEncryption encryption,
             WorkTimeMetrics times, @Nullable FileCredentials certificates) {
         this.settings = settings;
         this.resources = resources;
-        this.node = node;
+        this.fleet = fleet;
+        this.node = fleet.node();
         this.encryption = encryption;
         this.times = times;
         this.certificates = certificates;
         this.monitor = new LoopMonitor(resources.loop());
         node.caughtUp().thenRun(() -> settled = true);
+    }
+
+    public Fleet fleet() {
+        return fleet;
     }
 
     public Node node() {
@@ -141,7 +148,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     /** The client behind the Java API and the HTTP API. Its watches and trials end when the application stops. */
     public ConfigClient createClient(LocalValueChecks checks, CallingThread thread, LiveComponentRegistry components) {
         WriteValidator validator = new WriteValidator(settings.writeLimits(), checks, encryption);
-        ConfigClient created = new ConfigClient(node, validator, thread, settings.mapping().limits().watches(), components);
+        ConfigClient created = new ConfigClient(fleet, validator, thread, settings.mapping().limits().watches(), components);
         client = created;
         return created;
     }

@@ -6,9 +6,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.disk.FollowerDirectory;
-import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.fleet.followers.FeedStatus;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.DeltaEncoder;
 import io.quarkiverse.raftconfig.raft.Bytes;

@@ -10,19 +10,20 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.FailedStartCleanup;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
-import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
-import io.quarkiverse.raftconfig.cluster.node.feed.MemberFeed;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
-import io.quarkiverse.raftconfig.cluster.wire.feed.TcpFeedTransport;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerCredentials;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.followers.host.MemberFeed;
+import io.quarkiverse.raftconfig.fleet.followers.wire.TcpFeedTransport;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 import io.quarkiverse.raftconfig.writes.steps.Writer;
@@ -44,8 +45,9 @@ public record FollowersPort(VertxLoop loop, MemberFeed feed, AtomicReference<Wri
      * @param credentials those of the member
      * @throws ConfigurationException if the port can't be opened
      */
-    static FollowersPort open(ValidatedSettings settings, NodeId self, RaftNode node, @Nullable PeerCredentials credentials,
+    static FollowersPort open(ValidatedSettings settings, NodeId self, MemberFleet fleet, @Nullable PeerCredentials credentials,
             SecretEncryption encryption) {
+        RaftNode node = fleet.node();
         RaftConfigSettings.Followers followers = settings.mapping().followers();
         VertxLoop loop = new VertxLoop(THREAD_NAME, settings.timeLimits());
         try {
@@ -53,13 +55,13 @@ public record FollowersPort(VertxLoop loop, MemberFeed feed, AtomicReference<Wri
                     settings.tls().withFollowers(self, credentials), self);
             CallingThread thread = new QuarkusCallingThread(FollowersPort.class.getClassLoader(), self.value(),
                     new WorkTimeMetrics(), node);
-            AtomicReference<Writer> writer = new AtomicReference<>(new Writer(new RetryingNodeClient(node, thread),
+            AtomicReference<Writer> writer = new AtomicReference<>(new Writer(new RetryingNodeClient(fleet, thread),
                     new WriteValidator(settings.writeLimits(), ApplicationChecks.NONE, encryption)));
-            MemberFeed feed = new MemberFeed(node, loop, transport,
+            MemberFeed feed = new MemberFeed(fleet, loop, transport,
                     new CheckedFollowersWrites(followers.write().orElse(List.of()), writer::get, node::state), followers.max(),
                     SecretTokenAuthority.of(self, settings.tls(), encryption));
             feed.open().toCompletableFuture().join();
-            node.serves(feed.followers());
+            fleet.serves(feed.followers());
             return new FollowersPort(loop, feed, writer);
         } catch (RuntimeException | IOException | GeneralSecurityException e) {
             RuntimeException refused = StartErrors.refused(RequestFailedException.unwrapped(e), "followers.port");

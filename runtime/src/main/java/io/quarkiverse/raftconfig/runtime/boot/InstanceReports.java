@@ -7,28 +7,28 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
-import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildConstraints;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
+import io.quarkiverse.raftconfig.fleet.checks.model.FailedReader;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
-import io.quarkiverse.raftconfig.runtime.answer.InvalidValueFinder;
+import io.quarkiverse.raftconfig.runtime.checks.InvalidValueFinder;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyReaderFinder;
-import io.quarkiverse.raftconfig.runtime.uses.StoredVariables;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.usage.PropertyReaderFinder;
+import io.quarkiverse.raftconfig.runtime.usage.StoredVariables;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 
 /** What this instance of the application reports about itself to the members. */
-public record InstanceReports(Node node, SecretEncryption encryption, StartupValues values, List<String> profiles,
+public record InstanceReports(Fleet fleet, SecretEncryption encryption, StartupValues values, List<String> profiles,
         LiveComponentRegistry components, SettingWarnings settingWarnings, PropertyReaderFinder readers, UsageReporter usage,
         InvalidValueFinder invalidValues) {
 
     /** Whether this instance needs a restart, and which places can't use the stored values. May block. */
     BuildInstances condition() {
-        String id = node.status().nodeName();
+        String id = fleet.node().status().nodeName();
         Map<FailedReader, List<String>> failed = new HashMap<>();
         List<RejectedValues> rejections = components.rejections();
         // A value that a live bean or setting has rejected is not reported twice.
@@ -39,9 +39,9 @@ public record InstanceReports(Node node, SecretEncryption encryption, StartupVal
                         .addAll(rejection.names()));
         List<String> warnings = new ArrayList<>(settingWarnings.find());
         warnings.addAll(new StoredVariables(usage.schema(), usage.usageAnalyzer(), profiles)
-                .warnings(node.state().visible().table().properties()));
+                .warnings(fleet.node().state().visible().table().properties()));
         return BuildInstances
-                .one(id, node.state().revision(), usage.outdatedValueFinder().find(name -> true).keySet(),
+                .one(id, fleet.node().state().revision(), usage.outdatedValueFinder().find(name -> true).keySet(),
                         failed.keySet())
                 .with(failed, values.areAll() ? Map.of() : Map.of(id, values.setting()))
                 .withWarnings(warnings);
@@ -51,6 +51,6 @@ public record InstanceReports(Node node, SecretEncryption encryption, StartupVal
     synchronized void reportConstraints() {
         BuildConstraints buildConstraints = new BuildConstraints(readers.heldOnlyHere(),
                 new TreeSet<>(encryption.keyIds()), usage.usageAnalyzer().usedNames());
-        NodeEventLoop.unlessStopped(() -> node.reportConstraints(buildConstraints));
+        NodeEventLoop.unlessStopped(() -> fleet.reportConstraints(buildConstraints));
     }
 }

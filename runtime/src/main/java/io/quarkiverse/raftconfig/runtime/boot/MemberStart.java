@@ -31,6 +31,7 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.CertificateReloader;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerCredentials;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
@@ -155,11 +156,12 @@ final class MemberStart {
         Keyring keyring = own.keyring();
         PeerKeys keys = new PeerKeys(keyring.ids());
         HttpPeerTransport transport = new HttpPeerTransport(loop, own.wire(), security, keys, times);
-        RaftNode raft = startRaft(own, new RaftNode.Ports(loop, threads.executors(), store, transport, times));
+        MemberFleet fleet = startRaft(own, new RaftNode.Ports(loop, threads.executors(), store, transport, times));
+        RaftNode raft = fleet.node();
         FileCredentials certificates = FileCredentials.in(credentials);
         SecretEncryption encryption = new SecretEncryption(name.value(), keyring, names, () -> shown(keys, raft.status()));
         EmbeddedNode node = new EmbeddedNode(own, new NodeResources.OwnThreads(loop, threads, directory::release),
-                raft, encryption, times, certificates);
+                fleet, encryption, times, certificates);
         cleanup.replaceAllBy(node::close);
         new DataDirectoryWatch(raft, store, loop, node::onFileThread).start();
         if (certificates != null) {
@@ -167,14 +169,14 @@ final class MemberStart {
                     transport::certificatesChanged).begin();
         }
         if (own.followersPort().isPresent()) {
-            node.servesAt(FollowersPort.open(own, name, raft, credentials, encryption));
+            node.servesAt(FollowersPort.open(own, name, fleet, credentials, encryption));
         }
         return node;
     }
 
-    private RaftNode startRaft(ValidatedSettings own, RaftNode.Ports ports) {
+    private MemberFleet startRaft(ValidatedSettings own, RaftNode.Ports ports) {
         try {
-            return RaftNode.start(own.node(), ports, new SecureRandom());
+            return MemberFleet.start(own.node(), ports, new SecureRandom());
         } catch (StoreDamagedException e) {
             throw StartErrors.refused(e, "data-dir");
         } catch (PeersNotAllowedException e) {

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
-import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.runtime.BlockingOperationControl;

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
+import io.quarkiverse.raftconfig.fleet.followers.TokenAuthority;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;

@@ -5,9 +5,9 @@ import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.StartInputs;
 import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
-import io.quarkiverse.raftconfig.cluster.ask.model.StartInputs;
+import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
+import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;

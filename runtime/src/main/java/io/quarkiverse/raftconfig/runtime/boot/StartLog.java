@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ReplacedValue;
 import io.quarkiverse.raftconfig.cluster.disk.mapdb.MapDbAvailability;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.fleet.checks.model.ReplacedValue;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -23,8 +23,8 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
-import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.usage.ReplacedValueFinder;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.quarkus.runtime.LaunchMode;
 
 /** The lines that a start logs: how the node runs, and settings that are probably not meant so. */

@@ -15,12 +15,12 @@ import jakarta.enterprise.inject.Any;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
-import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart.Outcome;
-import io.quarkiverse.raftconfig.cluster.ask.model.StartInputs;
-import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart.Outcome;
+import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.ApplicationLifecycleManager;
@@ -34,7 +34,7 @@ final class StartReporter {
     /** How the JDK names the thread that handles a signal. That thread runs until the process ends. */
     private static final Pattern SIGNAL_HANDLER = Pattern.compile("SIG[A-Z]+ handler");
 
-    private final Node node;
+    private final Fleet fleet;
     private final boolean isReported;
     private final BiConsumer<Duration, Runnable> later;
     private final Supplier<@Nullable StartInputs> inputs;
@@ -45,9 +45,9 @@ final class StartReporter {
     private boolean isCommand;
 
     /** @param inputs what may have made the start fail; gives null before the config source exists */
-    StartReporter(Node node, ValidatedSettings settings, BiConsumer<Duration, Runnable> later,
+    StartReporter(Fleet fleet, ValidatedSettings settings, BiConsumer<Duration, Runnable> later,
             Supplier<@Nullable StartInputs> inputs) {
-        this.node = node;
+        this.fleet = fleet;
         this.isReported = settings.isStartRecorded();
         this.later = later;
         this.inputs = inputs;
@@ -56,8 +56,8 @@ final class StartReporter {
     /** @param revision of the values that the application reads first */
     synchronized void begin(ApplicationBuild build, long revision) {
         if (isReported) {
-            open = new InstanceStart(new SecureRandom().nextLong(), build, node.status().nodeName(), revision,
-                    node.wallClockMillis(), 0, Outcome.OPEN);
+            open = new InstanceStart(new SecureRandom().nextLong(), build, fleet.node().status().nodeName(), revision,
+                    fleet.node().clock().wallClockMillis(), 0, Outcome.OPEN);
             report(Outcome.OPEN);
         }
     }
@@ -94,7 +94,7 @@ final class StartReporter {
      */
     void nodeStops() {
         lastReport().toCompletableFuture().copy()
-                .completeOnTimeout(null, node.limits().startReportMillis(), TimeUnit.MILLISECONDS).join();
+                .completeOnTimeout(null, fleet.node().limits().startReportMillis(), TimeUnit.MILLISECONDS).join();
     }
 
     private synchronized CompletionStage<Void> lastReport() {
@@ -110,7 +110,7 @@ final class StartReporter {
             open = outcome.isFinal() ? null : start;
             boolean hasFailed = outcome == Outcome.FAILED || outcome == Outcome.EXITED;
             InstanceStart report = start.with(outcome).withInputs(hasFailed ? inputs.get() : null);
-            NodeEventLoop.unlessStopped(() -> sent = node.reportStart(report));
+            NodeEventLoop.unlessStopped(() -> sent = fleet.reportStart(report));
         }
     }
 

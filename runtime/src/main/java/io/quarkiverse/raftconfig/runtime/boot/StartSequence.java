@@ -9,20 +9,20 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.cluster.node.FailedStartCleanup;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
+import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.runtime.answer.InvalidValueFinder;
-import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
-import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
-import io.quarkiverse.raftconfig.runtime.answer.TrialHealthMonitor;
+import io.quarkiverse.raftconfig.runtime.checks.InvalidValueFinder;
+import io.quarkiverse.raftconfig.runtime.checks.LocalApplication;
+import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
+import io.quarkiverse.raftconfig.runtime.checks.TrialHealthMonitor;
 import io.quarkiverse.raftconfig.runtime.live.NonReloadableCreationDetector;
 import io.quarkiverse.raftconfig.runtime.live.ReloadEnvironment;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
@@ -39,11 +39,11 @@ import io.quarkiverse.raftconfig.runtime.source.LogLevels;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
 import io.quarkiverse.raftconfig.runtime.source.ProfileView;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
-import io.quarkiverse.raftconfig.runtime.uses.HeldValues;
-import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyReaderFinder;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.usage.HeldValues;
+import io.quarkiverse.raftconfig.runtime.usage.OutdatedValueFinder;
+import io.quarkiverse.raftconfig.runtime.usage.PropertyReaderFinder;
+import io.quarkiverse.raftconfig.runtime.usage.PropertyUsageAnalyzer;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
 import io.smallrye.config.ConfigSourceContext;
 import io.smallrye.config.ConfigValidator;
@@ -93,7 +93,7 @@ public final class StartSequence {
     public StartSequence(EmbeddedNode node) {
         this.node = node;
         this.settings = node.settings();
-        this.reporter = new StartReporter(node.node(), settings, node::later,
+        this.reporter = new StartReporter(node.fleet(), settings, node::later,
                 () -> hasSource() ? sourceParts().attempt().inputs() : null);
     }
 
@@ -230,9 +230,10 @@ public final class StartSequence {
         log.warnOfSameOrdinal(overrides.tie());
         var usage = new UsageReporter(schema, analyzer, outdated, overrides, names);
         var invalid = new InvalidValueFinder(node.status().nodeName(), usage);
-        var checks = new ValueCheckFactory(node.node(), settings, config, parts.builderSettings(), complete.classes(), profiles,
+        var checks = new ValueCheckFactory(node.fleet(), settings, config, parts.builderSettings(), complete.classes(),
+                profiles,
                 usage, dependents, hypothetical);
-        var reports = new InstanceReports(node.node(), node.encryption(), parts.state().values(), profiles,
+        var reports = new InstanceReports(node.fleet(), node.encryption(), parts.state().values(), profiles,
                 complete.components(), complete.warnings(), readers, usage, invalid);
         applicationParts = new ApplicationParts(readers, new HeldValues(schema, dependents, readers, hypothetical), usage,
                 invalid, checks, reports);
@@ -257,9 +258,9 @@ public final class StartSequence {
         applicationParts().usage().usageAnalyzer().onUsedNames(reports::reportConstraints);
         node.onNotifier(() -> {
             reports.reportConstraints();
-            node.node().runs(application);
+            node.fleet().runs(application);
             NodeEventLoop.unlessStopped(
-                    () -> TypedSecretWarning.watch(node.node(), sourceParts().schema(), node.nameRules(), node::later));
+                    () -> TypedSecretWarning.watch(node.fleet(), sourceParts().schema(), node.nameRules(), node::later));
         });
     }
 

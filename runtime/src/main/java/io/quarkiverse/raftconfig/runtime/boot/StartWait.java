@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Startup.Mode;

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
-import io.quarkiverse.raftconfig.cluster.ask.KnownApplications;
-import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.checks.KnownApplications;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
@@ -25,21 +25,21 @@ record TypedSecretWarning(KnownApplications applications, List<String> names, At
     /** Members that have not announced their build yet would count as other builds, so the first check waits for them. */
     private static final Duration FIRST_CHECK = Duration.ofSeconds(10);
 
-    static void watch(Node node, Schema schema, NameRules rules, BiConsumer<Duration, Runnable> later) {
+    static void watch(Fleet fleet, Schema schema, NameRules rules, BiConsumer<Duration, Runnable> later) {
         List<String> names = schema.declarations().stream().filter(it -> it.has(DeclarationTrait.SECRET))
                 .map(PropertyDeclaration::name).distinct()
                 .filter(it -> !rules.isSecretByName(it)).toList();
         if (names.isEmpty()) {
             return;
         }
-        TypedSecretWarning warning = new TypedSecretWarning(node.knownApplications(), names, new AtomicBoolean());
-        if (node.isFollower()) {
+        TypedSecretWarning warning = new TypedSecretWarning(fleet.knownApplications(), names, new AtomicBoolean());
+        if (fleet.node().isFollower()) {
             // A follower does not know the other builds, so it assumes that there are some.
             later.accept(Duration.ZERO, warning::warn);
         } else {
             later.accept(FIRST_CHECK, () -> {
                 warning.check();
-                node.addListener(warning);
+                fleet.node().addListener(warning);
             });
         }
     }

@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import jakarta.validation.Validator;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.runtime.answer.CheckRequestEvaluator;
-import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
+import io.quarkiverse.raftconfig.runtime.checks.CheckRequestEvaluator;
+import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.quarkus.arc.Arc;
 import io.smallrye.config.SmallRyeConfig;
 
@@ -36,7 +36,7 @@ import io.smallrye.config.SmallRyeConfig;
  *
  * @param profiles whose stored properties the application reads; the first one wins
  */
-public record ValueCheckFactory(Node node, ValidatedSettings settings, SmallRyeConfig config,
+public record ValueCheckFactory(Fleet fleet, ValidatedSettings settings, SmallRyeConfig config,
         ConfigBuilderSettings builderSettings, ClassLoader classes, List<String> profiles, UsageReporter usage,
         PropertyDependents dependents, HypotheticalConfig hypothetical) {
 
@@ -48,7 +48,7 @@ public record ValueCheckFactory(Node node, ValidatedSettings settings, SmallRyeC
         boolean isShared = settings.application().isPresent() || storesSettingsOfFollowers;
         return new LocalValueChecks(schema, usage.usageAnalyzer(), values,
                 new NextStartSimulator(schema, dependents, hypothetical, values, new MappingValidator(() -> validator)),
-                profile -> isShared || node.knownApplications().isProfileOfAnother(profile), storesSettingsOfFollowers);
+                profile -> isShared || fleet.knownApplications().isProfileOfAnother(profile), storesSettingsOfFollowers);
     }
 
     CheckRequestEvaluator evaluatorOf(CheckRequest checkRequest, LocalValueChecks checks) {
@@ -67,7 +67,7 @@ public record ValueCheckFactory(Node node, ValidatedSettings settings, SmallRyeC
         try {
             CheckRequestEvaluator evaluator = evaluatorOf(CheckRequest.of(CheckRequest.Topic.NEXT_START, 0, removals),
                     Arc.container().instance(LocalValueChecks.class).get());
-            evaluator.resultsAfterWrite(node.state());
+            evaluator.resultsAfterWrite(fleet.node().state());
             evaluator.problemsOfNextStart(state.get(), List.of());
         } catch (RuntimeException e) {
             // An application in command mode may have ended already.

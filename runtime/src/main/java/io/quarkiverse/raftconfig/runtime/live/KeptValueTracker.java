@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.source.RecordedInputs;
-import io.quarkiverse.raftconfig.runtime.uses.KeptValues;
+import io.quarkiverse.raftconfig.runtime.usage.KeptValues;
 import io.quarkus.arc.ClientProxy;
 import io.quarkus.arc.InjectableBean;
 import io.quarkus.runtime.Application;

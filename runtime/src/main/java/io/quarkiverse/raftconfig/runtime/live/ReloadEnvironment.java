@@ -15,8 +15,8 @@ import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.LiveValues;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.runtime.source.RecordedInputs;
-import io.quarkiverse.raftconfig.runtime.uses.HeldValues;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyReaderFinder;
+import io.quarkiverse.raftconfig.runtime.usage.HeldValues;
+import io.quarkiverse.raftconfig.runtime.usage.PropertyReaderFinder;
 import io.smallrye.config.SmallRyeConfig;
 
 /**

@@ -9,7 +9,7 @@ import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
+import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe;
 
 /** Reports a problem during a trial if a bean or a setting can't use the new values, or if a reload takes too long. */
 @Singleton

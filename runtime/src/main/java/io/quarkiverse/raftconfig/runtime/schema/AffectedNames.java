@@ -9,13 +9,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.CodedReason;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 
 /** The names that the application reads and that a write concerns, each with the written name that is the cause. */
 final class AffectedNames {

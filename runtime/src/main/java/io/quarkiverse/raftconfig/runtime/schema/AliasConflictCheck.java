@@ -4,8 +4,8 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 
 /**
  * Checks that a setting with several names is stored under only one. With two, Quarkus would choose one, and writes of the

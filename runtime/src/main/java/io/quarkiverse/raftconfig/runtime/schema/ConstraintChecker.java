@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
-import io.quarkiverse.raftconfig.reason.CodedReason;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 
 /** Checks a value against the constraints of the place that declares it, with the application's validator. */
 record ConstraintChecker(Validator validator, ClassLoader application) {

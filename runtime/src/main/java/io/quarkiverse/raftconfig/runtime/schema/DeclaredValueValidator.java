@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.NameSimilarity;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.reason.CodedReason;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.smallrye.config.SmallRyeConfig;
 

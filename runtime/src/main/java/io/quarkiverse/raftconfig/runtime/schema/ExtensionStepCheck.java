@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 import io.smallrye.config.SmallRyeConfig;
 
 /** Checks that a step of an extension's start would not fail with the written values. */

@@ -5,7 +5,7 @@ import java.util.List;
 import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 
 /** Checks that the library of an extension can parse the value of {@code setting}. */
 record ExtensionValueCheck(String setting, ExtensionConfigValidator.ValueRule rule, AffectedNames affected,

@@ -16,9 +16,9 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.OwnProperties;

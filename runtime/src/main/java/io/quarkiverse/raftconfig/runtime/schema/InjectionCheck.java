@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 import io.smallrye.config.inject.ConfigProducerUtil;
 
 /** SmallRye Config must be able to inject a {@code @ConfigProperty}: for a list or map, with all its keys and elements. */

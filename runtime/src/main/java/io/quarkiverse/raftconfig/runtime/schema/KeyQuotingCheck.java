@@ -6,7 +6,7 @@ import java.util.NavigableSet;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 
 /**
  * Checks that the key of a map, such as the name of a data source, is quoted in all its settings or in none. SmallRye Config

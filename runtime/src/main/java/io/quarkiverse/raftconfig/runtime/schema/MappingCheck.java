@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.SmallRyeConfigBuilder;
 

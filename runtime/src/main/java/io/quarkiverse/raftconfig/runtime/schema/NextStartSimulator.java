@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.StorableSettings.Setting;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigValidator;
 

@@ -6,7 +6,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
+import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
 
 /**
  * One place in the application that declares a property: an injection point, or a property of a mapping.

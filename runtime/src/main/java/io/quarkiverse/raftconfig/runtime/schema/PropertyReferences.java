@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
 import io.quarkiverse.raftconfig.compat.QuarkusCompat;
+import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;

@@ -26,13 +26,13 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
+import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
+import io.quarkiverse.raftconfig.properties.command.RequestFingerprint;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.OpenedSettings;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.properties.state.RequestFingerprint;
 
 /** All properties that this build of the application declares. Immutable. */
 public final class Schema {

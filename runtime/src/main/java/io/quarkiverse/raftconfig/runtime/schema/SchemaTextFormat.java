@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
+import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
 
 /**
  * The text format of the schema in the application: a line for each mapping, class and declaration, sorted, with fields

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.follow.ObjectionKind;
+import io.quarkiverse.raftconfig.fleet.followers.ObjectionKind;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.name.RestrictedNames;
 import io.quarkiverse.raftconfig.raft.RaftSettings;

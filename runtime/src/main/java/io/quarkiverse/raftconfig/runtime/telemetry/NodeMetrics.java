@@ -14,18 +14,19 @@ import org.jspecify.annotations.Nullable;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
@@ -72,7 +73,7 @@ public record NodeMetrics(StartSequence start, EmbeddedNode node, MetricsFactory
                 () -> ageMillis() / 1000.0);
         gauge("state.age", "The same in milliseconds", this::ageMillis);
         gauge("followers", "The nodes that follow this one, directly or through others",
-                () -> node.node().followers().total().followers());
+                () -> node.fleet().followers().total().followers());
         gauge("values.stale",
                 "The live values, beans and settings that keep earlier values, because they can't use the new ones",
                 () -> start.configParts().components().rejections().size());
@@ -88,7 +89,7 @@ public record NodeMetrics(StartSequence start, EmbeddedNode node, MetricsFactory
         });
         for (TrialCoordinator.Reason result : TrialCoordinator.Reason.values()) {
             builder("trials", "The trials that this node has coordinated").tag("result", result.word())
-                    .buildCounter(() -> node.node().pastTrials().coordinated(result));
+                    .buildCounter(() -> node.fleet().pastTrials().coordinated(result));
         }
         FileCredentials certificates = node.certificates();
         if (certificates != null) {
@@ -217,8 +218,9 @@ public record NodeMetrics(StartSequence start, EmbeddedNode node, MetricsFactory
     }
 
     private int failedStarts() {
-        return onMember(
-                member -> member.applications().starts().failures().stream().mapToInt(it -> it.failures().size()).sum(), 0);
+        return node.fleet() instanceof MemberFleet member
+                ? member.applications().starts().failures().stream().mapToInt(it -> it.failures().size()).sum()
+                : 0;
     }
 
     private long ageMillis() {

@@ -24,7 +24,7 @@ import io.opentelemetry.context.propagation.TextMapGetter;
 import io.quarkiverse.raftconfig.cluster.node.NodeThreads;
 import io.quarkiverse.raftconfig.cluster.ports.TraceContext;
 import io.quarkiverse.raftconfig.cluster.ports.WriteTracer;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InstanceHandle;

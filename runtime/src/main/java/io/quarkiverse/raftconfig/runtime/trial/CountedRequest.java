@@ -6,7 +6,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.trial.RequestComparison;
+import io.quarkiverse.raftconfig.fleet.trials.RequestComparison;
 import io.smallrye.common.vertx.ContextLocals;
 import io.smallrye.common.vertx.VertxContext;
 

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.trial;
 
-import static io.quarkiverse.raftconfig.cluster.trial.RequestComparison.NO_OUTCOME;
+import static io.quarkiverse.raftconfig.fleet.trials.RequestComparison.NO_OUTCOME;
 
 import java.util.function.BooleanSupplier;
 

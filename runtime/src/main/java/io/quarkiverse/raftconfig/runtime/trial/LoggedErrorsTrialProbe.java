@@ -13,9 +13,9 @@ import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.trial.ErrorComparison;
-import io.quarkiverse.raftconfig.cluster.trial.Observation;
-import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
+import io.quarkiverse.raftconfig.fleet.trials.ErrorComparison;
+import io.quarkiverse.raftconfig.fleet.trials.Observation;
+import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkus.runtime.StartupEvent;
 

@@ -11,7 +11,7 @@ import jakarta.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
+import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ManagedContext;
 import io.smallrye.health.SmallRyeHealth;

@@ -7,9 +7,9 @@ import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.trial.Observation;
-import io.quarkiverse.raftconfig.cluster.trial.RequestComparison;
-import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
+import io.quarkiverse.raftconfig.fleet.trials.Observation;
+import io.quarkiverse.raftconfig.fleet.trials.RequestComparison;
+import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe;
 
 /**
  * Compares the requests of the application during a trial, in any protocol. {@link HttpRequestObserver} and

@@ -11,8 +11,8 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 
 /** Converts requests of the Java API into transactions, and their outcomes into results of the API. */
 final class ApiConversion {

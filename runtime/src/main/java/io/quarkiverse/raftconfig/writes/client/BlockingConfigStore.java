@@ -25,8 +25,8 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.TrialObjection;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
-import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkiverse.raftconfig.writes.model.TrialBeforeWrite;
 import io.smallrye.mutiny.Uni;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.quarkiverse.raftconfig.ConfigWatch;
 import io.quarkiverse.raftconfig.WatchEvent;
-import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
 
 /** {@link ConfigWatch} on this node. */
 final class BlockingWatch implements ConfigWatch {

@@ -18,10 +18,9 @@ import io.quarkiverse.raftconfig.WatchEvent;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
@@ -30,6 +29,8 @@ import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.writes.CallerName;
 import io.quarkiverse.raftconfig.writes.StoredSecrets;
 import io.quarkiverse.raftconfig.writes.TokenWriter;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
@@ -67,20 +68,20 @@ public final class ConfigClient {
     }
 
     /** For a node without an application. */
-    public ConfigClient(Node node, WriteValidator validator, CallingThread thread, int watchesMax) {
-        this(node, validator, thread, watchesMax, revision -> CompletableFuture.completedFuture(List.of()));
+    public ConfigClient(Fleet fleet, WriteValidator validator, CallingThread thread, int watchesMax) {
+        this(fleet, validator, thread, watchesMax, revision -> CompletableFuture.completedFuture(List.of()));
     }
 
     /** @param watchesMax the most watches that may be open at once */
-    public ConfigClient(Node node, WriteValidator validator, CallingThread thread, int watchesMax,
+    public ConfigClient(Fleet fleet, WriteValidator validator, CallingThread thread, int watchesMax,
             LiveApplication application) {
         this.application = application;
-        this.nodeClient = new RetryingNodeClient(node, thread);
+        this.nodeClient = new RetryingNodeClient(fleet, thread);
         this.validator = validator;
         this.writer = new Writer(nodeClient, validator);
         this.watches = new WatchRegistry(watchesMax);
         this.answers = thread::answers;
-        node.addListener(watches);
+        fleet.node().addListener(watches);
     }
 
     private ConfigClient(ConfigClient client, RetryingNodeClient nodeClient, Supplier<Executor> answers) {
@@ -100,6 +101,10 @@ public final class ConfigClient {
     /** The same client, whose calls {@link OnHungDisk#GIVE_UP}. For {@link #write}, the origin of the write decides. */
     public ConfigClient forHttp() {
         return new ConfigClient(this, nodeClient.with(OnHungDisk.GIVE_UP), answers);
+    }
+
+    public Fleet fleet() {
+        return nodeClient.fleet();
     }
 
     /** For commands that change no property, and so pass no rules. */
@@ -177,7 +182,8 @@ public final class ConfigClient {
     public Uni<Backup> backup(ReadOptions options) {
         Node node = nodeClient.node();
         return uni(() -> nodeClient.reading(options)).map(
-                state -> Backup.of(state, clusterId(), node.status().identity().nodeId().value(), node.wallClockMillis()));
+                state -> Backup.of(state, clusterId(), node.status().identity().nodeId().value(),
+                        node.clock().wallClockMillis()));
     }
 
     /** As {@link StoredSecrets#encrypt}. */
@@ -200,7 +206,7 @@ public final class ConfigClient {
 
     /** As {@link RetryingNodeClient#scope}. */
     public @Nullable TokenScope scope() {
-        return nodeClient.node().scope();
+        return nodeClient.fleet().scope();
     }
 
     /** The cluster of this node; empty until it belongs to one. On a follower it changes if the cluster is replaced. */

@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.writes.kinds;
 
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteKind;
 import io.quarkiverse.raftconfig.writes.model.WritePolicy;

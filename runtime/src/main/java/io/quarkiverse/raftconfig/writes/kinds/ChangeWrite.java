@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.writes.kinds;
 
-import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteKind;
 import io.quarkiverse.raftconfig.writes.model.WritePolicy;

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Features;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.writes.model.TrialBeforeWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
@@ -79,7 +79,7 @@ public final class CommandEncoder {
         } else if (node.status().reads(Features.PLANS_OF_STATE)) {
             return context.decrypted().planned(write.transaction(), schedule.at(), schedule.until(), false);
         }
-        Instant begin = schedule.begin(Instant.ofEpochMilli(node.wallClockMillis()));
+        Instant begin = schedule.begin(Instant.ofEpochMilli(node.clock().wallClockMillis()));
         return context.decrypted().planned(write.transaction(), schedule.isLater() ? PlannedTime.at(begin) : null,
                 schedule.until() == null ? null : PlannedTime.at(schedule.until().from(begin)), true);
     }
@@ -91,10 +91,10 @@ public final class CommandEncoder {
     public static Transaction withBegunDurations(Transaction command, Write write, WriteContext context) {
         Node node = context.node();
         if (!context.encryption().isOn() || !Plans.areMadeBy(command)
-                || !SecretEncryption.hasSecret(command, context.secrets(write)::isSecret) || !node.knowsLogTime()) {
+                || !SecretEncryption.hasSecret(command, context.secrets(write)::isSecret) || !node.clock().knowsLogTime()) {
             return command;
         }
-        return Plans.begun(command, node.clocks());
+        return Plans.begun(command, node.clock().read());
     }
 
     /** The same write, if each property is still as it is in {@code context}. */

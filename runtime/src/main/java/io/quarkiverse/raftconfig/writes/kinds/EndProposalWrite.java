@@ -1,8 +1,8 @@
 package io.quarkiverse.raftconfig.writes.kinds;
 
 import io.quarkiverse.raftconfig.RevisionMismatch;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;

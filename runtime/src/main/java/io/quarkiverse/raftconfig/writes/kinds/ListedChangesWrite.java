@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;

@@ -2,12 +2,12 @@ package io.quarkiverse.raftconfig.writes.kinds;
 
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;

@@ -3,8 +3,8 @@ package io.quarkiverse.raftconfig.writes.model;
 import java.util.List;
 
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 
 /** An import would overwrite what others have changed. Nothing was changed. */
 public final class ChangedByOthers extends RejectedWrite {

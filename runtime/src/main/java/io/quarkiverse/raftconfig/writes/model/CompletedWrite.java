@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 
 /**
  * The result of a {@link Write}, without internal names. Secrets may be encrypted.

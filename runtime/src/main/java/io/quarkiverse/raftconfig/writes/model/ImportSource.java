@@ -2,9 +2,9 @@ package io.quarkiverse.raftconfig.writes.model;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.Cause.Detail;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.properties.state.Cause;
-import io.quarkiverse.raftconfig.properties.state.Cause.Detail;
 
 /**
  * Where an imported file comes from. The cause of the import names the source, and the state keeps that cause while a property

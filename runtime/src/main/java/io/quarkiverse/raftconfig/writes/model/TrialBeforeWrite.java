@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.TrialObjection;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.follow.ObjectionKind;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.ObjectionKind;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator;
+import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
 import io.quarkiverse.raftconfig.raft.Bytes;
 
 /** Lets instances try the values of one write before it is made. Thread-safe. */
@@ -111,9 +111,9 @@ public final class TrialBeforeWrite {
     }
 
     /** Begins the trial. It ends at once if it has been taken back already. */
-    public synchronized CoordinatedTrial begin(MemberNode member, FeedFrame.About about, long revision, Bytes values,
+    public synchronized CoordinatedTrial begin(MemberFleet fleet, FeedFrame.About about, long revision, Bytes values,
             BooleanSupplier isOvertaken) {
-        CoordinatedTrial trial = member.startTrial(new CoordinatedTrial.Values(about.accepting(accepted), revision, values,
+        CoordinatedTrial trial = fleet.startTrial(new CoordinatedTrial.Values(about.accepting(accepted), revision, values,
                 leftOut, acceptsUnjudged, isOvertaken, progress));
         coordinated = trial;
         if (cancellation != null) {

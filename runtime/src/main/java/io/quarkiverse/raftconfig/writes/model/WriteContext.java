@@ -11,20 +11,21 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * The state against which a write is checked and encoded.
@@ -35,12 +36,17 @@ import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
  * @param keysAgeMillis how long an idempotency key is remembered
  * @param lastSecrets what {@link #secrets} has returned last
  */
-public record WriteContext(Node node, PublishedState whole, PublishedState stored, SecretEncryption encryption, Clocks now,
+public record WriteContext(Fleet fleet, PublishedState whole, PublishedState stored, SecretEncryption encryption, Clocks now,
         Collection<ApplicationBuild> builds, long keysAgeMillis, AtomicReference<@Nullable WriteSecrets> lastSecrets) {
 
-    public WriteContext(Node node, PublishedState whole, SecretEncryption encryption, long keysAgeMillis) {
-        this(node, whole, whole, encryption, node.clocks(), node.knownApplications().buildConstraints().keySet(), keysAgeMillis,
+    public WriteContext(Fleet fleet, PublishedState whole, SecretEncryption encryption, long keysAgeMillis) {
+        this(fleet, whole, whole, encryption, fleet.node().clock().read(),
+                fleet.knownApplications().buildConstraints().keySet(), keysAgeMillis,
                 new AtomicReference<>());
+    }
+
+    public Node node() {
+        return fleet.node();
     }
 
     public ClientVisibleState visible() {
@@ -124,6 +130,6 @@ public record WriteContext(Node node, PublishedState whole, PublishedState store
     }
 
     private WriteContext with(PublishedState otherStored) {
-        return new WriteContext(node, whole, otherStored, encryption, now, builds, keysAgeMillis, new AtomicReference<>());
+        return new WriteContext(fleet, whole, otherStored, encryption, now, builds, keysAgeMillis, new AtomicReference<>());
     }
 }

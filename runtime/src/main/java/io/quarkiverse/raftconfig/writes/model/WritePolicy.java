@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest.Topic;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest.Topic;
 
 /**
  * The rules of each {@link WriteKind}, in the order in which they are checked, and what the other applications are asked about

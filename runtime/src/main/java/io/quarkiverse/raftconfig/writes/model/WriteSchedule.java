@@ -4,7 +4,7 @@ import java.time.Instant;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.state.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
 
 /**
  * When a write begins and ends.

@@ -4,8 +4,8 @@ import java.util.List;
 
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 
 /** What an administrator can leave out in an emergency, with a reason. */

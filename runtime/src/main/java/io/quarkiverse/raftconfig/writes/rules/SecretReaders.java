@@ -16,23 +16,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
-import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.fleet.checks.KnownApplications;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildConstraints;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.fleet.checks.model.PropertyCheckResult;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.RecordKind.OnRollback;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.CodedReason;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
 import io.quarkiverse.raftconfig.writes.model.WriteErrors;
@@ -40,7 +40,7 @@ import io.quarkiverse.raftconfig.writes.model.WriteRule;
 import io.quarkiverse.raftconfig.writes.model.WriteSecrets;
 
 /** Finds the running applications that read a secret, and could not decrypt it. May block. */
-public record SecretReaders(Node node, WriteValidator validator) {
+public record SecretReaders(KnownApplications applications, WriteValidator validator) {
     /** {@link WriteRule#READABLE_SECRETS}. */
     void check(Write write, WriteContext context, CombinedCheckResults checkResults) {
         WriteSecrets secrets = context.secrets(write);
@@ -164,11 +164,11 @@ public record SecretReaders(Node node, WriteValidator validator) {
             return validator.values().whyUnused(name) == null;
         }
         PropertyCheckResult propertyResult = checkResults.propertyResults(name).get(build);
-        return propertyResult == null ? node.knownApplications().mayUse(build, name)
+        return propertyResult == null ? applications.mayUse(build, name)
                 : propertyResult.usage().isUsed() && propertyResult.usage().shadowedBy() == null;
     }
 
     private SortedMap<ApplicationBuild, BuildConstraints> buildConstraints() {
-        return node.knownApplications().buildConstraints();
+        return applications.buildConstraints();
     }
 }

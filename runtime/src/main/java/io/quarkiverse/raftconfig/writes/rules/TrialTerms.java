@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.follow.ObjectionKind;
+import io.quarkiverse.raftconfig.fleet.followers.ObjectionKind;
 
 /**
  * The settings {@code quarkus.raft-config.trials.*}: what a required trial must be like.

@@ -1,6 +1,6 @@
 package io.quarkiverse.raftconfig.writes.rules;
 
-import io.quarkiverse.raftconfig.properties.state.StoreLimits;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
 
 /**
  * The settings {@code quarkus.raft-config.limits.*} for writes. Bytes are counted in UTF-8.

@@ -14,9 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -24,18 +28,14 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
 
-/** Turns a write into the request that {@code cluster.ask} sends to the other applications. */
+/** Turns a write into the request that {@code fleet.checks} sends to the other applications. */
 final class CheckRequests {
     private static final Pattern URL = Pattern.compile(".*\\.(url|uri|endpoint|connection-string)(\\[\\d+])?");
 

@@ -3,10 +3,10 @@ package io.quarkiverse.raftconfig.writes.steps;
 import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.kinds.OutcomeDecoder;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;

@@ -5,14 +5,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
-import io.quarkiverse.raftconfig.properties.state.Cause;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.raft.Leadership;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.call.Deadline;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.model.ImportDrift;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
@@ -54,7 +54,7 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
     boolean needCurrentState(Write write, WriteContext local) {
         Transaction transaction = write.transaction();
         return !transaction.compares().isEmpty() && write.kind().policy().topic() != null
-                && nodeClient.node().knownApplications().hasOtherBuilds()
+                && nodeClient.fleet().knownApplications().hasOtherBuilds()
                 && (write.intent().kind() == Cause.Kind.UNDO || !transaction.otherwise().isEmpty()
                         || CheckRequests.comparesFail(transaction, local));
     }

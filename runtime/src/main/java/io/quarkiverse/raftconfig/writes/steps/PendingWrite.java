@@ -5,11 +5,11 @@ import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.writes.call.Deadline;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteRule;
 

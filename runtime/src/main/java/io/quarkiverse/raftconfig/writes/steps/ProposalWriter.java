@@ -2,12 +2,12 @@ package io.quarkiverse.raftconfig.writes.steps;
 
 import java.util.concurrent.CompletableFuture;
 
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;

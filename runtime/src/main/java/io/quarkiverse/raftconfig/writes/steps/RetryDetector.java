@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionMismatch;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
-import io.quarkiverse.raftconfig.properties.state.Cause;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.kinds.OutcomeDecoder;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
@@ -47,7 +47,7 @@ record RetryDetector(RetryingNodeClient nodeClient) {
 
     /** A node with the token of one application has idempotency keys of its own, and does not see those of others. */
     Write withScopedKey(Write write) {
-        TokenScope scope = nodeClient.node().scope();
+        TokenScope scope = nodeClient.fleet().scope();
         String key = write.transaction().idempotencyKey();
         return scope == null || key == null ? write : write.with(write.transaction().withKey(scope.keyOf(key)));
     }

@@ -9,22 +9,22 @@ import java.util.function.UnaryOperator;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption.Choice;
-import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.Features;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.call.Deadline;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.kinds.OutcomeDecoder;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
@@ -55,18 +55,18 @@ final class SecretWrites {
     SecretWrites(RetryingNodeClient nodeClient, SecretEncryption encryption) {
         this.nodeClient = nodeClient;
         this.node = nodeClient.node();
-        this.meeting = Deadline.after(MEETING, node);
+        this.meeting = Deadline.after(MEETING, node.clock());
         this.encryption = encryption;
     }
 
     /** {@code transaction} with encrypted secrets. It is a command of {@code write}, which must have passed all checks. */
     CompletableFuture<Transaction> encrypted(Transaction transaction, Write write, WriteContext context, Deadline deadline) {
         // Leaves half of the time for the write itself.
-        long halfAtMillis = node.nowMillis() + deadline.leftMillis() / 2;
+        long halfAtMillis = node.clock().nowMillis() + deadline.leftMillis() / 2;
         boolean isRequired = (write.is(Write.Option.SECRET) || node.status().reads(Features.NO_SECRET_DOWNGRADE))
                 && SecretEncryption.hasSecret(transaction, context.secrets(write)::isMarked);
         return encrypted(transaction, context.secrets(write)::isSecret, isRequired, deadline,
-                new Deadline(node, Math.min(meeting.atMillis(), halfAtMillis), deadline.onHungDisk()))
+                new Deadline(node.clock(), Math.min(meeting.atMillis(), halfAtMillis), deadline.onHungDisk()))
                 .thenApply(encoded -> write.intent().kind() == Cause.Kind.UNDO ? withoutDowngrade(encoded, write, context)
                         : encoded);
     }

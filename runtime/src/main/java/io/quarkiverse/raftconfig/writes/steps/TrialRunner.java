@@ -11,24 +11,25 @@ import java.util.stream.Collectors;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.RevisionMismatch;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.follow.ObjectionKind;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
-import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.ObjectionKind;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator.Reason;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator.Verdict;
+import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.TrialConflicts;
 import io.quarkiverse.raftconfig.raft.Bytes;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.TrialBeforeWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
@@ -99,17 +100,18 @@ final class TrialRunner {
      */
     private CompletableFuture<CompletedWrite> tryAndWrite(TrialBeforeWrite asked, Transaction transaction,
             PendingWrite pending, long revision, Supplier<CompletableFuture<CompletedWrite>> write) {
-        if (!(nodeClient.node() instanceof MemberNode node)) {
+        if (!(nodeClient.fleet() instanceof MemberFleet fleet)) {
             throw WriteErrors.refused("trial", ReasonCode.NOT_POSSIBLE
                     .of("is only possible on a member, and this node follows the members. Nothing was written. "
                             + "Send the write to one of them"));
         }
+        Node node = fleet.node();
         List<String> names = transaction.changes().stream().map(Change::name).toList();
         long proposal = pending.write.kind().approvedProposal();
         FeedFrame.About about = new FeedFrame.About(names, transaction.by(), node.status().identity().nodeId().value(),
                 asked.duration().toMillis(), proposal, "");
         TrialConflicts conflicts = new TrialConflicts(names, revision);
-        CoordinatedTrial trial = asked.begin(node, about, revision, encoded(transaction),
+        CoordinatedTrial trial = asked.begin(fleet, about, revision, encoded(transaction),
                 () -> conflicts.existIn(node.state().visible()));
         return trial.verdict().thenComposeAsync(verdict -> {
             if (!verdict.isAgreed()) {

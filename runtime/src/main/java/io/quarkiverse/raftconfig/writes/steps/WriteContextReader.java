@@ -3,8 +3,8 @@ package io.quarkiverse.raftconfig.writes.steps;
 import java.util.concurrent.CompletableFuture;
 
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
@@ -47,6 +47,6 @@ record WriteContextReader(RetryingNodeClient nodeClient, WriteValidator validato
     }
 
     private WriteContext contextOf(PublishedState state) {
-        return new WriteContext(nodeClient.node(), state, validator.encryption(), validator.limits().keysAgeMillis());
+        return new WriteContext(nodeClient.fleet(), state, validator.encryption(), validator.limits().keysAgeMillis());
     }
 }

@@ -8,12 +8,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.RaftConfigException;
-import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.kinds.CommandEncoder;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.ImportDrift;

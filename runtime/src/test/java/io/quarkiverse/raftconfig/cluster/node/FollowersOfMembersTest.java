@@ -12,22 +12,23 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedStarts;
-import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.checks.CheckingValues;
+import io.quarkiverse.raftconfig.fleet.checks.ConnectedFollowers;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.fleet.checks.model.FailedStarts;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 
 /** Followers are connected to one member, and counted through each. */
 class FollowersOfMembersTest {
@@ -38,8 +39,8 @@ class FollowersOfMembersTest {
     @Test
     void aMemberWaitsForTheFollowersOfAllMembers() {
         // given two members with followers, of which one is behind
-        cluster.node(members.get(0)).serves(followers(new FeedResponse.Awaited(3, 1, 0)));
-        cluster.node(members.get(1)).serves(followers(new FeedResponse.Awaited(20, 0, 2)));
+        cluster.fleet(members.get(0)).serves(followers(new FeedResponse.Awaited(3, 1, 0)));
+        cluster.fleet(members.get(1)).serves(followers(new FeedResponse.Awaited(20, 0, 2)));
 
         // then each member counts all of them
         for (NodeId member : members) {
@@ -53,8 +54,8 @@ class FollowersOfMembersTest {
 
     @Test
     void aMemberThatDoesNotAnswerDelaysTheOthersUntilTheTimeout() {
-        cluster.node(members.get(0)).serves(followers(new CompletableFuture<>()));
-        cluster.node(members.get(1)).serves(followers(new FeedResponse.Awaited(20, 0, 2)));
+        cluster.fleet(members.get(0)).serves(followers(new CompletableFuture<>()));
+        cluster.fleet(members.get(1)).serves(followers(new FeedResponse.Awaited(20, 0, 2)));
         long begunAt = cluster.time().nowMillis();
         assertThat(await(members.get(1))).isEqualTo(new FeedResponse.Awaited(20, 0, 2));
         assertThat(cluster.time().nowMillis() - begunAt).isBetween(500L, 600L);
@@ -67,8 +68,8 @@ class FollowersOfMembersTest {
 
         // when another one learns of a failed start, and the first comes back
         InstanceStart failed = new InstanceStart(1, new ApplicationBuild("orders", "1"), "orders-1", 20,
-                cluster.node(members.get(0)).wallClockMillis(), 1, InstanceStart.Outcome.FAILED);
-        var unused = cluster.node(members.get(0)).reportStart(failed);
+                cluster.node(members.get(0)).clock().wallClockMillis(), 1, InstanceStart.Outcome.FAILED);
+        var unused = cluster.fleet(members.get(0)).reportStart(failed);
         cluster.time().passMillis(1_000);
         cluster.crash(members.get(0));
         cluster.start(members.get(2));
@@ -76,7 +77,7 @@ class FollowersOfMembersTest {
         cluster.time().passMillis(10_000);
 
         // then all give the same answer
-        assertThat(members).allSatisfy(member -> assertThat(cluster.node(member).applications().starts().failures())
+        assertThat(members).allSatisfy(member -> assertThat(cluster.fleet(member).applications().starts().failures())
                 .containsExactly(new FailedStarts(null, List.of(failed))));
     }
 
@@ -86,7 +87,7 @@ class FollowersOfMembersTest {
         runs(members.get(0), new ApplicationBuild("shop", "1"));
         runs(members.get(1), new ApplicationBuild("shop", "1"));
         runs(members.get(2), new ApplicationBuild("shop", "2"));
-        cluster.node(members.get(2)).serves(new Following(new ApplicationBuild("orders", "1")));
+        cluster.fleet(members.get(2)).serves(new Following(new ApplicationBuild("orders", "1")));
         cluster.time().passMillis(100);
 
         // then each of the others asks one instance of both
@@ -136,7 +137,7 @@ class FollowersOfMembersTest {
         for (int i = 0; i < 1_023; i++) {
             builds.add(new ApplicationBuild("app-" + i, "1"));
         }
-        cluster.node(members.get(1)).serves(new ConnectedFollowers() {
+        cluster.fleet(members.get(1)).serves(new ConnectedFollowers() {
             @Override
             public SortedSet<ApplicationBuild> builds() {
                 return builds;
@@ -152,32 +153,32 @@ class FollowersOfMembersTest {
         cluster.time().passMillis(100);
 
         // when two writes wait for them
-        RaftNode node = cluster.node(members.get(0));
+        MemberFleet fleet = cluster.fleet(members.get(0));
         Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
         List<CompletionStage<CombinedCheckResults>> checks = List.of(
-                node.applications().check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, false,
+                fleet.applications().check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, false,
                         5_000),
-                node.applications().check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, false,
+                fleet.applications().check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, false,
                         5_000));
         cluster.time().passMillis(100);
 
         // then a read is answered
         assertThat(asked).isNotEmpty();
-        assertThat(node.readsInProgress()).isZero();
-        cluster.get(node.readLinearizable(500));
+        assertThat(fleet.node().readsInProgress()).isZero();
+        cluster.get(fleet.node().readLinearizable(500));
         checks.forEach(check -> assertThat(cluster.get(check).unchecked()).hasSize(1_023));
     }
 
     private CombinedCheckResults check(NodeId through) {
         Transaction values = new Transaction("", null, null, List.of(new Change("limit", "5", Expectation.none())));
         return cluster
-                .get(cluster.node(through).applications().check(
+                .get(cluster.fleet(through).applications().check(
                         () -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, values.changes()), false, false,
                         5_000));
     }
 
     private void runs(NodeId member, ApplicationBuild build) {
-        cluster.node(member).runs(new CheckingValues() {
+        cluster.fleet(member).runs(new CheckingValues() {
             @Override
             public ApplicationBuild build() {
                 return build;
@@ -230,7 +231,7 @@ class FollowersOfMembersTest {
     }
 
     private FeedResponse.Awaited await(NodeId through) {
-        return cluster.get(cluster.node(through).awaitOnFollowers(1, 500));
+        return cluster.get(cluster.fleet(through).awaitOnFollowers(1, 500));
     }
 
     private static ConnectedFollowers followers(FeedResponse.Awaited awaited) {

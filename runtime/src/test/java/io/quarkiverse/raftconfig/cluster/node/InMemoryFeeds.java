@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
-import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FeedLink;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FeedTransport;
 import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
 

@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.cluster.ports.SnapshotSink;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.cluster.ports.StoredSnapshot;
-import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.command.Command;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.Entry;

@@ -27,7 +27,7 @@ import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.messages.Logged;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.raft.Message;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;

@@ -35,6 +35,13 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.disk.mapdb.MapDbRaftStore;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.RestorePart;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
@@ -43,14 +50,8 @@ import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.RestorePart;
-import io.quarkiverse.raftconfig.properties.state.Rollback;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -77,7 +78,7 @@ class ReleasedDataTest {
 
     private final VirtualTime time = new VirtualTime();
     private final InMemoryNetwork network = new InMemoryNetwork(time, new SplittableRandom(1));
-    private final SortedMap<NodeId, RaftNode> nodes = new TreeMap<>();
+    private final SortedMap<NodeId, MemberFleet> nodes = new TreeMap<>();
     private final List<MapDbRaftStore> stores = new ArrayList<>();
 
     ReleasedDataTest(ReleasedData data) {
@@ -105,10 +106,11 @@ class ReleasedDataTest {
                 member.get("address").textValue()));
         members.forEach(network::moved);
         members.keySet().forEach(id -> start(id, members));
-        assertThat(time.passUntil(() -> nodes.values().stream().allMatch(node -> node.status().caughtUp()), 60_000)).isTrue();
+        assertThat(time.passUntil(() -> nodes.values().stream().allMatch(it -> it.node().status().caughtUp()), 60_000))
+                .isTrue();
 
         // then each of them has everything
-        for (RaftNode node : nodes.values()) {
+        for (RaftNode node : nodes.values().stream().map(MemberFleet::node).toList()) {
             assertHasAll(node.state(), then);
             assertThat(members(node.status().membership())).isEqualTo(then.at("/state/members"));
         }
@@ -155,7 +157,7 @@ class ReleasedDataTest {
         NodeSettings settings = TestSettings.of(defaults.raft(), members, defaults.snapshotEntries(),
                 defaults.snapshotBytes(), defaults.inFlightMax(), defaults.idempotencyKeysMax(),
                 defaults.idempotencyAgeMillis());
-        nodes.put(id, RaftNode.start(settings,
+        nodes.put(id, MemberFleet.start(settings,
                 new RaftNode.Ports(loop, new VirtualExecutors(time, () -> 100).executors(), store, network.transport(loop),
                         new WorkTimeMetrics()),
                 new SplittableRandom(id.hashCode())));
@@ -165,7 +167,7 @@ class ReleasedDataTest {
         var again = new Transaction(asked.has("by") ? asked.get("by").textValue() + "/" : "", null,
                 asked.at("/headers/Idempotency-Key").textValue(),
                 List.of(new Change(name(asked), asked.get("body").textValue(), Expectation.none())));
-        var outcome = nodes.values().iterator().next().propose(again, 5_000).toCompletableFuture();
+        var outcome = nodes.values().iterator().next().node().propose(again, 5_000).toCompletableFuture();
         assertThat(time.passUntil(outcome::isDone, 10_000)).isTrue();
         return outcome.join();
     }

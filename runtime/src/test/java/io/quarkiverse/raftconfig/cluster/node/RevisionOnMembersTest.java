@@ -12,13 +12,13 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.fleet.checks.CheckingValues;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.raft.Message;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 
 /** On which members a revision is visible. */
 class RevisionOnMembersTest {
@@ -79,7 +79,7 @@ class RevisionOnMembersTest {
         // given an application that is still creating its beans
         cluster.network().lose((to, what) -> false);
         CompletableFuture<List<RejectedValues>> beans = new CompletableFuture<>();
-        cluster.node(other).runs(new WithBeans(beans));
+        cluster.fleet(other).runs(new WithBeans(beans));
         CompletionStage<SortedMap<NodeId, List<RejectedValues>>> seen = cluster.node(writer).awaitOnMembers(1, 5_000);
         cluster.time().passMillis(1_000);
         assertThat(cluster.value(other, "a")).isEqualTo("1");
@@ -96,7 +96,7 @@ class RevisionOnMembersTest {
     @Test
     void anApplicationThatHangsDoesNotHideTheOtherMembers() {
         cluster.network().lose((to, what) -> false);
-        cluster.node(writer).runs(new WithBeans(new CompletableFuture<>()));
+        cluster.fleet(writer).runs(new WithBeans(new CompletableFuture<>()));
 
         assertThat(cluster.get(cluster.node(writer).awaitOnMembers(1, 1_000))).containsOnlyKeys(leader, other);
     }

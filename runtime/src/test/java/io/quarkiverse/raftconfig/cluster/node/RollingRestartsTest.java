@@ -14,11 +14,11 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.cluster.follow.TrialTally.InstanceResult;
-import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.fleet.followers.TrialTally.InstanceResult;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator.Reason;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator.Verdict;
+import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.sim.NewSeed;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Position;
 import io.quarkiverse.raftconfig.raft.RaftSettings;

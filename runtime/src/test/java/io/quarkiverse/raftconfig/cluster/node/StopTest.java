@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** The orderly stop: no acknowledged write is lost, no caller keeps waiting, and nothing is left behind. */

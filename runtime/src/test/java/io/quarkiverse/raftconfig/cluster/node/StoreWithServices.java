@@ -15,26 +15,26 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.node.feed.MemberFeed;
-import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
-import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
-import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
+import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckResult;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
+import io.quarkiverse.raftconfig.fleet.followers.host.MemberFeed;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FeedTransport;
+import io.quarkiverse.raftconfig.fleet.trials.HealthSample;
+import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe.Phase;
+import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.sim.SimLoop;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
 
@@ -78,18 +78,18 @@ final class StoreWithServices {
 
     /** The node serves followers from now on, although its application still starts. */
     void startNode(NodeId id) {
-        RaftNode node = cluster.start(id);
+        cluster.start(id);
         SimLoop loop = cluster.loop(id);
-        MemberFeed feed = new MemberFeed(node, loop, feeds.transport(id.value(), loop),
+        MemberFeed feed = new MemberFeed(cluster.fleet(id), loop, feeds.transport(id.value(), loop),
                 (follower, sent, purpose, timeoutMillis) -> CompletableFuture.failedFuture(new AssertionError("no writes")),
                 1_000, null);
         ports.put(id, feed);
         cluster.get(feed.open());
-        node.serves(feed.followers());
+        cluster.fleet(id).serves(feed.followers());
     }
 
     void startApplication(NodeId id) {
-        cluster.node(id).runs(new Instance("store", id.value(), () -> {
+        cluster.fleet(id).runs(new Instance("store", id.value(), () -> {
         }));
         ready.add(id);
     }
@@ -128,14 +128,14 @@ final class StoreWithServices {
         CheckRequest request = CheckRequest.of(CheckRequest.Topic.TYPES, 0,
                 List.of(new Change(name, String.valueOf(discount), Expectation.none())));
         // As a dry run, because only so many rejections of other writes count.
-        return cluster.node(through).applications().check(() -> request, false, true, TIMEOUT_MILLIS).toCompletableFuture();
+        return cluster.fleet(through).applications().check(() -> request, false, true, TIMEOUT_MILLIS).toCompletableFuture();
     }
 
     CoordinatedTrial startTrial(NodeId through, String name) {
         RaftNode node = cluster.node(through);
         Bytes values = Bytes.wrap(CommandCodec.encode(VirtualCluster.write(name, "7", null)));
         FeedFrame.About about = new FeedFrame.About(List.of(name), "ann", through.value(), 10_000, 0, "");
-        return node.startTrial(
+        return cluster.fleet(through).startTrial(
                 new CoordinatedTrial.Values(about, node.state().revision(), values, List.of(), false, () -> false, progress -> {
                 }));
     }

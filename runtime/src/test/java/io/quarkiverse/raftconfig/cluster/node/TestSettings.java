@@ -5,8 +5,8 @@ import java.util.SortedMap;
 
 import io.quarkiverse.raftconfig.cluster.ports.MembershipSettings;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
-import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
-import io.quarkiverse.raftconfig.properties.state.StoreLimits;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
 

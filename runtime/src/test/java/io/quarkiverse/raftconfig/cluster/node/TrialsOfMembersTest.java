@@ -12,19 +12,19 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
-import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
-import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
+import io.quarkiverse.raftconfig.fleet.checks.CheckingValues;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.trials.HealthSample;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator.Reason;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator.Verdict;
+import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe.Phase;
+import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 
 /** Three members try a value for ten seconds. */
 class TrialsOfMembersTest {
@@ -42,7 +42,7 @@ class TrialsOfMembersTest {
         for (NodeId id : cluster.running()) {
             App app = new App(id);
             apps.add(app);
-            cluster.node(id).runs(app);
+            cluster.fleet(id).runs(app);
         }
     }
 
@@ -141,7 +141,7 @@ class TrialsOfMembersTest {
         RaftNode node = cluster.node(through);
         Bytes values = Bytes.wrap(CommandCodec.encode(VirtualCluster.write("greeting", "new", null)));
         FeedFrame.About about = new FeedFrame.About(List.of("greeting"), "ann", through.toString(), 10_000, 0, "");
-        return node.startTrial(
+        return cluster.fleet(through).startTrial(
                 new CoordinatedTrial.Values(about, node.state().revision(), values, List.of(), false, () -> false, progress -> {
                 }));
     }

@@ -27,8 +27,9 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
 import io.quarkiverse.raftconfig.raft.Role;
@@ -65,7 +66,7 @@ public final class VirtualCluster {
         }
     }
 
-    private record Life(SimLoop loop, VirtualExecutors lanes, InMemoryRaftStore store, RaftNode node) {
+    private record Life(SimLoop loop, VirtualExecutors lanes, InMemoryRaftStore store, MemberFleet fleet) {
     }
 
     /** Nodes {@code n1}, {@code n2} and so on; none is started yet. */
@@ -174,7 +175,7 @@ public final class VirtualCluster {
                 SETTINGS.idempotencyAgeMillis()));
         loop.ofAnotherBuild(ofAnotherBuild.contains(id));
         AnotherBuild.runs(ofAnotherBuild.contains(id), () -> replica.life = new Life(loop, lanes, store,
-                RaftNode.start(nodeSettings, new RaftNode.Ports(loop, threads, store, network.transport(loop), times),
+                MemberFleet.start(nodeSettings, new RaftNode.Ports(loop, threads, store, network.transport(loop), times),
                         random.split())));
         return node(id);
     }
@@ -213,7 +214,7 @@ public final class VirtualCluster {
     /** The orderly stop. */
     void stop(NodeId id) {
         Life life = life(id);
-        get(life.node.stop(3_000));
+        get(life.fleet.node().stop(3_000));
         assertThat(life.lanes.isClosed()).isTrue();
         life.loop.kill();
         replica(id).life = null;
@@ -230,7 +231,11 @@ public final class VirtualCluster {
     }
 
     public RaftNode node(NodeId id) {
-        return life(id).node;
+        return fleet(id).node();
+    }
+
+    public MemberFleet fleet(NodeId id) {
+        return life(id).fleet;
     }
 
     InMemoryRaftStore store(NodeId id) {

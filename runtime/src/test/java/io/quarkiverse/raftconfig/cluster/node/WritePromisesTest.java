@@ -14,8 +14,8 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** What a caller learns: the outcome, that nothing was committed, or that the outcome is unknown. */

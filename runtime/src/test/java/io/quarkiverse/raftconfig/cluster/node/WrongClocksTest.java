@@ -8,8 +8,8 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
-import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.raft.Entry;
 import io.quarkiverse.raftconfig.raft.Message;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -65,7 +65,7 @@ class WrongClocksTest {
         // when an hour has passed, then it has passed in the log, also on those that don't lead
         cluster.time().passMillis(3_600_000);
         for (NodeId node : cluster.running()) {
-            assertThat(cluster.node(node).logMillis() - written).isBetween(3_600_000L, 3_601_000L);
+            assertThat(cluster.node(node).clock().log().getAsLong() - written).isBetween(3_600_000L, 3_601_000L);
         }
     }
 
@@ -107,7 +107,7 @@ class WrongClocksTest {
         cluster.crash(restarted);
         cluster.start(restarted);
         cluster.awaitLeader();
-        assertThat(cluster.node(restarted).logMillis() - written).isLessThan(3_600_000);
+        assertThat(cluster.node(restarted).clock().log().getAsLong() - written).isLessThan(3_600_000);
 
         // when it leads, then that hour has passed
         cluster.get(cluster.node(restarted).askLeader(new PeerRequest.Transfer(5_000, restarted)));
@@ -115,7 +115,8 @@ class WrongClocksTest {
         cluster.time().passMillis(1_000);
         assertThat(cluster.leader()).isEqualTo(restarted);
         for (NodeId node : cluster.running()) {
-            assertThat(cluster.node(node).logMillis() - written).as(node.value()).isBetween(3_600_000L, 3_605_000L);
+            assertThat(cluster.node(node).clock().log().getAsLong() - written).as(node.value()).isBetween(3_600_000L,
+                    3_605_000L);
         }
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
 
 /** The properties that REST clients send as headers must be valid in HTTP, and may be credentials. */
 class RestClientHeaderNamesTest {

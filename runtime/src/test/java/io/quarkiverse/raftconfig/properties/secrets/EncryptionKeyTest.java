@@ -6,9 +6,9 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
-import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.PropertyValueRules;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 
 /** The text that is stored in place of a secret. */
 class EncryptionKeyTest {

@@ -17,7 +17,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionCompacted;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 
 /** Clients get properties and their history without the names that store plans, proposals and tokens. */
 class ClientVisibleStateTest {

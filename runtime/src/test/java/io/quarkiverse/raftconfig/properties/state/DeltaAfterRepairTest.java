@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 
 /** What a follower gets from a source that is behind it, or whose state was repaired. */
 class DeltaAfterRepairTest {

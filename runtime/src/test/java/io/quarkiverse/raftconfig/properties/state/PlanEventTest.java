@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 
 /** The history shows what became of each plan. */
 class PlanEventTest {

@@ -25,9 +25,14 @@ import io.quarkiverse.raftconfig.PlannedChange.Kind;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Stamp;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Stamp;
+import io.quarkiverse.raftconfig.properties.command.TransactionCodec;
 import io.quarkiverse.raftconfig.sim.NewSeed;
 
 /** Changes that begin later or end by themselves are made once, in time, and never after a later change of their property. */

@@ -9,6 +9,11 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.RequestFingerprint;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+
 /** An expected revision that covers only the names below a prefix. */
 class PrefixConditionTest {
     private static final String BILLING = "%billing.";

@@ -15,8 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Proposal.Options;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** What the reviewer of a proposal sees before the decision, and what the history shows after it. */
 class ProposalReviewTest {

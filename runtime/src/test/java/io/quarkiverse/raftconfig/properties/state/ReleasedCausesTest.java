@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.quarkiverse.raftconfig.properties.state.Cause.Detail;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.Cause.Detail;
 
 /**
  * The history that a released commit has written gets the causes that it had. {@code backups.zip} has a backup of each commit.

@@ -10,8 +10,11 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+import io.quarkiverse.raftconfig.properties.command.RequestFingerprint;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Compare;
 
 /**
  * The fingerprints that version 0.1.0 gives, and every later one. If a line here no longer matches, mend the code and not

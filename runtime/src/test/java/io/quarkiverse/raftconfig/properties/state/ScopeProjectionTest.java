@@ -17,7 +17,9 @@ import com.sun.management.ThreadMXBean;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 
 /** The holder of a token gets only its part of the state, and the same part from every node. */
 class ScopeProjectionTest {

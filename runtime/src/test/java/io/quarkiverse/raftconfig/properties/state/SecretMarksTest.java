@@ -15,9 +15,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Secrecy;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Stamp;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Secrecy;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Stamp;
 
 class SecretMarksTest {
     private static final String ENCRYPTED = EncryptedValue.WITHHELD;

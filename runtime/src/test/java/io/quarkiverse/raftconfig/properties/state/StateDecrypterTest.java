@@ -14,8 +14,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Revision;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial.Version;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** What the application of a node gets that has the key 1, but not the key 2. */
 class StateDecrypterTest {

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial.Version;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** Tried values hide the stored ones, until the trial ends or a write overtakes it. */
 class StateWithTrialTest {

@@ -12,8 +12,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Compare;
+import io.quarkiverse.raftconfig.properties.command.TransactionCodec;
 
 /** What may be appended, so that the state stays within its limits whatever becomes of what is under way. */
 class StoreCapacityTest {

@@ -12,9 +12,16 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.RestorePart;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Proposal.Options;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** A state machine that applies and publishes each write at once. Its log's time stands still at 0. */
 final class TestStore {

@@ -34,32 +34,32 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.WatchEvent;
-import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
-import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
-import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
-import io.quarkiverse.raftconfig.cluster.ask.model.StaleReader;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
-import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SecretCredentials;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
+import io.quarkiverse.raftconfig.fleet.checks.ConnectedFollowers;
+import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.FailedReader;
+import io.quarkiverse.raftconfig.fleet.checks.model.OutdatedInstances;
+import io.quarkiverse.raftconfig.fleet.checks.model.StaleReader;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.followers.TrialTally;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.messages.Logged;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.SessionCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Rollback;
-import io.quarkiverse.raftconfig.properties.state.SessionCommand;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.runtime.RaftConfigBuilder;
@@ -263,7 +263,7 @@ class ApplicationTokensTest {
         // and loses its link with its token
         store.withdrawToken("orders", token.token().id(), "test", TIMEOUT).await().indefinitely();
         await().atMost(ONE_MINUTE).until(() -> log.messages().stream().anyMatch(it -> it.contains("RAFTCFG01249")));
-        await().atMost(ONE_MINUTE).until(() -> serving.node().followers().total().followers() == 0);
+        await().atMost(ONE_MINUTE).until(() -> serving.fleet().followers().total().followers() == 0);
     }
 
     @Test
@@ -354,10 +354,10 @@ class ApplicationTokensTest {
         // given billing, which runs and has a property
         EmbeddedNode member = startStore(Map.of("followers.write", "%orders.,%billing."));
         ApplicationBuild billing = new ApplicationBuild("billing", "1", List.of("billing", "prod"));
-        follow(port, token(client(member), "billing").text(), Map.of()).node().runs(accepting(billing));
+        follow(port, token(client(member), "billing").text(), Map.of()).fleet().runs(accepting(billing));
         write(client(member), "%billing.a", "1");
         ApplicationToken token = ApplicationToken.parse(token(client(member), "orders").text());
-        ConnectedFollowers followers = member.node().followers();
+        ConnectedFollowers followers = member.fleet().followers();
         Callable<FeedFrame.Census> census = () -> followers.instances().toCompletableFuture().get();
         long revision = member.node().state().revision();
         await().atMost(ONE_MINUTE).until(() -> followers.builds().equals(Set.of(billing))
@@ -455,7 +455,7 @@ class ApplicationTokensTest {
     }
 
     private static ConfigClient client(EmbeddedNode node) {
-        return new ConfigClient(node.node(),
+        return new ConfigClient(node.fleet(),
                 new WriteValidator(node.settings().writeLimits(), (name, value) -> List.of(), node.encryption()),
                 new QuarkusCallingThread(ApplicationTokensTest.class.getClassLoader(), "test", node.times(), node.node()), 1);
     }

@@ -36,13 +36,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
-import io.quarkiverse.raftconfig.cluster.wire.feed.FeedSettings;
-import io.quarkiverse.raftconfig.cluster.wire.feed.TcpFeedTransport;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FeedLink;
+import io.quarkiverse.raftconfig.fleet.followers.wire.FeedSettings;
+import io.quarkiverse.raftconfig.fleet.followers.wire.TcpFeedTransport;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.ConfiguredSettingNames;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;

@@ -28,7 +28,7 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.messages.Logged;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
 import io.vertx.core.Vertx;
@@ -97,7 +97,7 @@ class FollowerLogTest {
         EmbeddedNode restored = startStore("copy", SECRET, "new");
 
         // then the follower confirms that revision only with the new values
-        await().atMost(ONE_MINUTE).until(() -> restored.node().awaitOnFollowers(2, 5_000).toCompletableFuture().join(),
+        await().atMost(ONE_MINUTE).until(() -> restored.fleet().awaitOnFollowers(2, 5_000).toCompletableFuture().join(),
                 awaited -> awaited.followers() == 1 && awaited.behind() == 0 && awaited.lost() == 0);
         assertThat(follower.node().state().properties()).containsOnlyKeys("kept", "new");
         awaitLine("RAFTCFG01263", "revision 3", "revision 2");

@@ -26,17 +26,17 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.it.Ports;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Rollback;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Role;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.runtime.RaftConfigBuilder;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
@@ -81,9 +81,9 @@ class FollowingNodesTest {
         await().atMost(ONE_MINUTE).until(() -> "good morning".equals(value(follower, "greeting")));
 
         // and the member counts it, also for those who wait for all followers
-        await().atMost(ONE_MINUTE).until(() -> member.node().followers().total().followers() == 1);
+        await().atMost(ONE_MINUTE).until(() -> member.fleet().followers().total().followers() == 1);
         for (EmbeddedNode node : List.of(member, follower)) {
-            assertThat(node.node().awaitOnFollowers(2, TIMEOUT.toMillis()).toCompletableFuture().get(60, TimeUnit.SECONDS))
+            assertThat(node.fleet().awaitOnFollowers(2, TIMEOUT.toMillis()).toCompletableFuture().get(60, TimeUnit.SECONDS))
                     .isEqualTo(new FeedResponse.Awaited(1, 0, 0));
         }
     }
@@ -197,11 +197,11 @@ class FollowingNodesTest {
 
         // when the application of the first one stops
         CompletableFuture<Long> leftAtTheEnd = new CompletableFuture<>();
-        new StartSequence(first).applicationStops(() -> leftAtTheEnd.complete(first.node().followers().total().followers()));
+        new StartSequence(first).applicationStops(() -> leftAtTheEnd.complete(first.fleet().followers().total().followers()));
 
         // then the stop goes on when the follower has moved
         assertThat(leftAtTheEnd).succeedsWithin(ONE_MINUTE).isEqualTo(0L);
-        await().atMost(ONE_MINUTE).until(() -> second.node().followers().total().followers() == 1);
+        await().atMost(ONE_MINUTE).until(() -> second.fleet().followers().total().followers() == 1);
         write(member, "greeting", "hello");
         await().atMost(ONE_MINUTE).until(() -> "hello".equals(value(follower, "greeting")));
     }
@@ -217,7 +217,7 @@ class FollowingNodesTest {
 
         // then it opens a link there, and does not follow over it
         await().atMost(ONE_MINUTE).until(follower::hasStandby);
-        assertThat(serving.node().followers().links()).isEmpty();
+        assertThat(serving.fleet().followers().links()).isEmpty();
 
         // until its source is gone
         stop(member);
@@ -278,7 +278,7 @@ class FollowingNodesTest {
     private static ConfigClient client(EmbeddedNode node) {
         WriteValidator validator = new WriteValidator(node.settings().writeLimits(),
                 (name, value) -> List.of(), node.encryption());
-        return new ConfigClient(node.node(), validator,
+        return new ConfigClient(node.fleet(), validator,
                 new QuarkusCallingThread(FollowingNodesTest.class.getClassLoader(), "test", node.times(), node.node()), 1);
     }
 

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.disk.FollowerDirectory;
 import io.quarkiverse.raftconfig.it.Ports;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Backup;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
@@ -135,7 +135,7 @@ class FormerClustersTest {
         ValidatedSettings settings = member.settings();
         WriteValidator validator = new WriteValidator(settings.writeLimits(), (name, value) -> List.of(),
                 member.encryption());
-        ConfigClient client = new ConfigClient(member.node(), validator,
+        ConfigClient client = new ConfigClient(member.fleet(), validator,
                 new QuarkusCallingThread(FormerClustersTest.class.getClassLoader(), "test", member.times(), member.node()), 0);
         new TestWrites.Restoring(client).restore(backup, false, Duration.ofSeconds(60)).await().atMost(Duration.ofSeconds(60));
     }

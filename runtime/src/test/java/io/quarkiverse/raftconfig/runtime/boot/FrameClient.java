@@ -7,15 +7,15 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
-import io.quarkiverse.raftconfig.cluster.follow.FrameFragmenter;
-import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
-import io.quarkiverse.raftconfig.cluster.wire.feed.FeedSettings;
-import io.quarkiverse.raftconfig.cluster.wire.feed.TcpFeedTransport;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerCredentials;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerSecurity;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
+import io.quarkiverse.raftconfig.fleet.followers.FrameFragmenter;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FeedLink;
+import io.quarkiverse.raftconfig.fleet.followers.wire.FeedSettings;
+import io.quarkiverse.raftconfig.fleet.followers.wire.TcpFeedTransport;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** Connects to a followers' port, and sends whatever a test wants. */

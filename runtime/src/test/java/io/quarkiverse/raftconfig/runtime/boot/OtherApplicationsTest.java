@@ -29,19 +29,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
-import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.wire.tls.SharedFollowerToken;
+import io.quarkiverse.raftconfig.fleet.checks.CheckingValues;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
+import io.quarkiverse.raftconfig.fleet.checks.model.OutdatedInstances;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.messages.Logged;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.reason.CodedReason;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.client.TestWrites;
@@ -106,7 +106,7 @@ class OtherApplicationsTest {
     @Test
     void aMemberCountsTheFollowersThatUseOldValues() {
         // given a follower behind another one, and no other build on the member before
-        assertThat(member.node().knownApplications().hasOtherBuilds()).isFalse();
+        assertThat(member.fleet().knownApplications().hasOtherBuilds()).isFalse();
         int port = Ports.free();
         EmbeddedNode near = follow(memberPort, Map.of("peer.secret", SECRET, "followers.host", "127.0.0.1", "followers.port",
                 String.valueOf(port)));
@@ -115,15 +115,15 @@ class OtherApplicationsTest {
         // when both use old values, then the member counts them by name
         ((FollowerNode) near.node()).reportCondition(BuildInstances.one("near", 0, Set.of("a"), List.of()));
         ((FollowerNode) far.node()).reportCondition(BuildInstances.one("far", 0, Set.of("a", "b"), List.of()));
-        await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(member.node().followers().outdated())
+        await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(member.fleet().followers().outdated())
                 .isEqualTo(new OutdatedInstances(2, new TreeMap<>(Map.of("a", 2L, "b", 1L)))));
-        await().atMost(ONE_MINUTE).until(member.node().knownApplications()::hasOtherBuilds);
+        await().atMost(ONE_MINUTE).until(member.fleet().knownApplications()::hasOtherBuilds);
 
         // when one has the new value and the other stops, then none is left
         ((FollowerNode) near.node()).reportCondition(BuildInstances.one("near", 0, Set.of(), List.of()));
         nodes.remove(far);
         far.close();
-        await().atMost(ONE_MINUTE).until(() -> member.node().followers().outdated().equals(OutdatedInstances.NONE));
+        await().atMost(ONE_MINUTE).until(() -> member.fleet().followers().outdated().equals(OutdatedInstances.NONE));
     }
 
     @Test
@@ -162,7 +162,7 @@ class OtherApplicationsTest {
             });
         }
         awaitFollowers("orders");
-        await().atMost(ONE_MINUTE).until(() -> member.node().followers().instances().toCompletableFuture().join().builds()
+        await().atMost(ONE_MINUTE).until(() -> member.fleet().followers().instances().toCompletableFuture().join().builds()
                 .getOrDefault(new ApplicationBuild("orders", "1"), BuildInstances.of(1, 0)).count() == 2);
 
         // then the other one checks the value
@@ -262,12 +262,12 @@ class OtherApplicationsTest {
 
     private void awaitFollowers(String... applications) {
         await().atMost(ONE_MINUTE)
-                .untilAsserted(() -> assertThat(member.node().followers().builds()).extracting(ApplicationBuild::application)
+                .untilAsserted(() -> assertThat(member.fleet().followers().builds()).extracting(ApplicationBuild::application)
                         .containsExactly(applications));
     }
 
     private void runs(EmbeddedNode node, String name, Function<Transaction, CompletionStage<List<CodedViolation>>> problems) {
-        node.node().runs(new CheckingValues() {
+        node.fleet().runs(new CheckingValues() {
             @Override
             public ApplicationBuild build() {
                 return new ApplicationBuild(name, "1");
@@ -292,7 +292,7 @@ class OtherApplicationsTest {
     private void write(EmbeddedNode through, String name, String value, boolean isDryRun) {
         WriteValidator validator = new WriteValidator(through.settings().writeLimits(),
                 (any, other) -> List.of(), through.encryption());
-        ConfigClient client = new ConfigClient(through.node(), validator,
+        ConfigClient client = new ConfigClient(through.fleet(), validator,
                 new QuarkusCallingThread(OtherApplicationsTest.class.getClassLoader(), "test", through.times(), through.node()),
                 1);
         Transaction transaction = new Transaction("test", null, null,

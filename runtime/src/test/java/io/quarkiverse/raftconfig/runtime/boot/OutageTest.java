@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
 import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
+import io.quarkiverse.raftconfig.fleet.followers.FeedTiming;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.health.Checks;
 import io.quarkiverse.raftconfig.messages.Logged;
 import io.quarkiverse.raftconfig.raft.Role;
@@ -127,7 +127,7 @@ class OutageTest {
         await().atMost(ONE_MINUTE).until(() -> Checks.ready(follower).equals(Checks.UP));
         assertThat(Checks.store(follower)).startsWith("waiting for the store");
         assertThat(((FollowerNode) follower.node()).ageMillis()).isBetween(FeedTiming.START_MILLIS,
-                follower.node().nowMillis() - beforeMillis);
+                follower.node().clock().nowMillis() - beforeMillis);
 
         // and it gets the values when there is a member
         members.start("a", serving());

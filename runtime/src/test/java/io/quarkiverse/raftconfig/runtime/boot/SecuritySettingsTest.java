@@ -19,13 +19,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.TransactionCodec;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.States;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
 import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.smallrye.config.ConfigSourceFactory;

@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Stamp;
+import io.quarkiverse.raftconfig.properties.command.TransactionCodec;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.properties.state.Plans;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Stamp;
-import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
 
 /** What the log says about a start that a replicated value may have prevented. */
 class StartFailureSuspectsTest {

@@ -21,21 +21,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
-import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
-import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.checks.CheckingValues;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.trials.HealthSample;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator.Reason;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator.Verdict;
+import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe.Phase;
+import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
 import io.quarkiverse.raftconfig.it.Ports;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
 
@@ -61,8 +61,8 @@ class TrialsOfFollowersTest {
         start("orders", Map.of("follow", "127.0.0.1:" + port, "node-id", "f1", "peer.secret", SECRET, "followers.host",
                 "127.0.0.1", "followers.port", String.valueOf(port2)));
         start("orders", Map.of("follow", "127.0.0.1:" + port2, "node-id", "f2", "peer.secret", SECRET));
-        await().atMost(ONE_MINUTE).until(() -> member.node().followers().total().followers() == 2
-                && member.node().followers().builds().contains(new ApplicationBuild("orders", "1")));
+        await().atMost(ONE_MINUTE).until(() -> member.fleet().followers().total().followers() == 2
+                && member.fleet().followers().builds().contains(new ApplicationBuild("orders", "1")));
     }
 
     @AfterEach
@@ -124,7 +124,7 @@ class TrialsOfFollowersTest {
     }
 
     private CoordinatedTrial startTrial(long millis, String... leftOut) {
-        MemberNode cluster = (MemberNode) member.node();
+        MemberFleet cluster = (MemberFleet) member.fleet();
         Transaction values = new Transaction("", null, null,
                 List.of(new Transaction.Change("greeting", "new", Expectation.none())));
         return cluster
@@ -139,7 +139,7 @@ class TrialsOfFollowersTest {
         nodes.add(node);
         App app = new App(application, node);
         apps.add(app);
-        node.node().runs(app);
+        node.fleet().runs(app);
         return node;
     }
 

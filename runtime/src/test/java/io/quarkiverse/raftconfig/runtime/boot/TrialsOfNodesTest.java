@@ -15,19 +15,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.ask.CheckingValues;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.node.RaftNode;
-import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
-import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Reason;
-import io.quarkiverse.raftconfig.cluster.trial.TrialCoordinator.Verdict;
-import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.checks.CheckingValues;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.trials.HealthSample;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator.Reason;
+import io.quarkiverse.raftconfig.fleet.trials.TrialCoordinator.Verdict;
+import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe.Phase;
+import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.Bytes;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 
 /**
  * Three members over real sockets try a value. {@code TrialsOfMembersTest} has the other courses of a trial, in virtual time.
@@ -43,11 +43,11 @@ class TrialsOfNodesTest {
             // given three members that run the same application
             nodes.found();
             nodes.write("a", "old");
-            apps.forEach(it -> nodes.raft(it.node).runs(it));
+            apps.forEach(it -> nodes.node(it.node).fleet().runs(it));
             await().atMost(ONE_MINUTE).until(() -> nodes.status("a").peers().size() == 2 && nodes.status("a").leader() != null);
 
             // when the value is tried, and nobody objects
-            CoordinatedTrial coordinated = startTrial((RaftNode) nodes.raft("a"));
+            CoordinatedTrial coordinated = startTrial((MemberFleet) nodes.node("a").fleet());
             Verdict verdict = coordinated.verdict().toCompletableFuture().get(60, TimeUnit.SECONDS);
 
             // then all use it, and nobody after the end
@@ -58,12 +58,13 @@ class TrialsOfNodesTest {
         }
     }
 
-    private static CoordinatedTrial startTrial(RaftNode node) {
+    private static CoordinatedTrial startTrial(MemberFleet fleet) {
         Transaction values = new Transaction("", null, null,
                 List.of(new Transaction.Change("greeting", "new", Expectation.none())));
-        return node.startTrial(new CoordinatedTrial.Values(
+        return fleet.startTrial(new CoordinatedTrial.Values(
                 new FeedFrame.About(List.of("greeting"), "ann", "a", TRIAL_MILLIS, 0, ""),
-                node.state().revision(), Bytes.wrap(CommandCodec.encode(values)), List.of(), false, () -> false, progress -> {
+                fleet.node().state().revision(), Bytes.wrap(CommandCodec.encode(values)), List.of(), false, () -> false,
+                progress -> {
                 }));
     }
 

@@ -21,7 +21,7 @@ import org.hibernate.validator.constraints.LuhnCheck;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.messages.Logged;
-import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.messages.Logged;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 import io.quarkiverse.raftconfig.runtime.source.CollectionSyntax;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;

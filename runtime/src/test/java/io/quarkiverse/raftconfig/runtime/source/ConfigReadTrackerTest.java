@@ -8,13 +8,13 @@ import java.util.Set;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
+import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyReaderFinder;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
+import io.quarkiverse.raftconfig.runtime.usage.PropertyReaderFinder;
+import io.quarkiverse.raftconfig.runtime.usage.PropertyUsageAnalyzer;
 import io.smallrye.config.FallbackConfigSourceInterceptor;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;

@@ -21,14 +21,14 @@ import com.sun.management.ThreadMXBean;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.TransactionCodec;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.properties.state.States;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.TransactionCodec;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 
-import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
 
 /** The thread of a test: it may block, and all is told on it at once, unless the test says otherwise. */
 public final class AnyThread implements CallingThread {

@@ -27,9 +27,9 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 import io.smallrye.mutiny.subscription.Cancellable;
 

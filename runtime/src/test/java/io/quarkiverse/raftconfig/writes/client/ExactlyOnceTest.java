@@ -24,13 +24,13 @@ import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.node.TestSettings;
 import io.quarkiverse.raftconfig.cluster.node.VirtualCluster;
-import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
 import io.quarkiverse.raftconfig.sim.NewSeed;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 import io.smallrye.mutiny.Uni;
@@ -219,6 +219,6 @@ class ExactlyOnceTest {
 
     private static ReactiveConfigStore store(VirtualCluster cluster, NodeId node) {
         WriteValidator validator = TestRules.of(WriteLimits.DEFAULTS, NameRules.DEFAULTS);
-        return new UniConfigStore(new ConfigClient(cluster.node(node), validator, THREAD, 0));
+        return new UniConfigStore(new ConfigClient(cluster.fleet(node), validator, THREAD, 0));
     }
 }

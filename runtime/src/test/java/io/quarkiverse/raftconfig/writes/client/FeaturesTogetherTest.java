@@ -27,21 +27,21 @@ import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.Rollback;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.writes.DuePlans;
 import io.quarkiverse.raftconfig.writes.kinds.ApprovalWrite;
 import io.quarkiverse.raftconfig.writes.kinds.ChangeWrite;
@@ -109,7 +109,7 @@ class FeaturesTogetherTest {
         Backup backup = leader.client.backup(ReadOptions.LOCAL).await().indefinitely();
 
         // then it ends on time, here and in a cluster that is restored from a backup
-        node.leaderMillis = node.wallClockMillis();
+        node.leaderMillis = node.clock().wallClockMillis();
         Leader restored = new Leader(new InMemoryNode(), KEY);
         new TestWrites.Restoring(restored.client).restore(backup, false, TIMEOUT).await().indefinitely();
         for (Leader node : List.of(leader, restored)) {

@@ -17,8 +17,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.KnownApplications;
-import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
+import io.quarkiverse.raftconfig.cluster.node.NodeClock;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeIdentity;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
@@ -27,15 +26,16 @@ import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
-import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.fleet.checks.KnownApplications;
+import io.quarkiverse.raftconfig.properties.command.Command;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.Features;
-import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.raft.Membership;
@@ -146,11 +146,6 @@ public final class InMemoryNode extends UnusedNode {
     }
 
     @Override
-    public RunningApplications applications() {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
     public CompletionStage<Outcome> propose(Command command, long timeoutMillis) {
         proposals++;
         RequestFailure kind = failureOfNext == null ? failureOfProposals : failureOfNext;
@@ -197,28 +192,13 @@ public final class InMemoryNode extends UnusedNode {
     }
 
     @Override
-    public long logMillis() {
-        return leaderMillis;
-    }
-
-    @Override
-    public boolean knowsLogTime() {
-        return knowsLogTime;
-    }
-
-    @Override
-    public long wallClockMillis() {
-        return System.currentTimeMillis();
-    }
-
-    @Override
     public int stops() {
         return 0;
     }
 
     @Override
-    public long nowMillis() {
-        return clock.getAsLong();
+    public NodeClock clock() {
+        return new NodeClock(() -> clock.getAsLong(), System::currentTimeMillis, () -> leaderMillis, () -> knowsLogTime);
     }
 
     @Override

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteSchedule;
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
 import io.quarkiverse.raftconfig.sim.NewSeed;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteSchedule;

@@ -23,10 +23,10 @@ import io.quarkiverse.raftconfig.Refused;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
-import io.quarkiverse.raftconfig.properties.state.StoreLimits;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.writes.DuePlans;
 import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 

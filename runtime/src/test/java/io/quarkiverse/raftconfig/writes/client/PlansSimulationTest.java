@@ -24,15 +24,15 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.VirtualCluster;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime.Clocks;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime.Clocks;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
-import io.quarkiverse.raftconfig.properties.state.StoreLimits;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.sim.NewSeed;
@@ -165,11 +165,11 @@ class PlansSimulationTest {
             RaftNode node = cluster.start(id);
             SimLoop loop = cluster.loop(id);
             loop.jumpWall(Objects.requireNonNull(clockMillis.get(id)));
-            var client = new ConfigClient(node, TestRules.of(LIMITS, NameRules.DEFAULTS), AnyThread.alone(), 10);
+            var client = new ConfigClient(cluster.fleet(id), TestRules.of(LIMITS, NameRules.DEFAULTS), AnyThread.alone(), 10);
             clients.put(id, client);
             DuePlans plans = new DuePlans(node::state, () -> node.status().role() == Role.LEADER, client::writer,
                     client.validator().encryption(),
-                    () -> new Clocks(Instant.ofEpochMilli(loop.wallClockMillis()), node.logMillis()), node::stops,
+                    () -> new Clocks(Instant.ofEpochMilli(loop.wallClockMillis()), node.clock().log().getAsLong()), node::stops,
                     (delay, task) -> loop.schedule(delay.toMillis(), task));
             node.addListener(new NodeListener() {
                 @Override

@@ -19,8 +19,8 @@ import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.WriteResult;
-import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 
 /** Several changes at once, and the past, by the two stores. */

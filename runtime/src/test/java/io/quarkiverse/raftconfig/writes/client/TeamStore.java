@@ -16,29 +16,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
-import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
-import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
-import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
-import io.quarkiverse.raftconfig.cluster.ask.model.PropertyUsage;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.VirtualCluster;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.NodeSettings;
-import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
+import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildConstraints;
+import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckResult;
+import io.quarkiverse.raftconfig.fleet.checks.model.PropertyCheckResult;
+import io.quarkiverse.raftconfig.fleet.checks.model.PropertyUsage;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.trials.HealthSample;
+import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe.Phase;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
-import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.StoreLimits;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.sim.SimLoop;
@@ -86,7 +86,7 @@ final class TeamStore {
         cluster.network().heal();
         Stream.of(ORDERS, BILLING, STORE).filter(it -> !cluster.running().contains(it)).forEach(this::start);
         cluster.awaitLeader();
-        cluster.await(() -> cluster.node(STORE).applications().buildConstraints().size() == 3);
+        cluster.await(() -> cluster.fleet(STORE).applications().buildConstraints().size() == 3);
     }
 
     private void start(NodeId id) {
@@ -95,15 +95,16 @@ final class TeamStore {
         var encryption = new SecretEncryption("", new Keyring("the key of the members of this test", List.of()),
                 NameRules.DEFAULTS, Map::of);
         var limits = new WriteLimits(200, 2_000, SIZES, 100, 20_000, 30_000, 600_000, false);
-        var client = new ConfigClient(node, new WriteValidator(limits, TestRules.ANY_VALUE, encryption), AnyThread.alone(),
+        var client = new ConfigClient(cluster.fleet(id), new WriteValidator(limits, TestRules.ANY_VALUE, encryption),
+                AnyThread.alone(),
                 WATCHES_MAX);
         clients.put(id, client);
-        node.runs(new Application(id.equals(ORDERS) ? "orders" : id.equals(BILLING) ? "billing" : "store"));
+        cluster.fleet(id).runs(new Application(id.equals(ORDERS) ? "orders" : id.equals(BILLING) ? "billing" : "store"));
         // Orders lacks the key for secrets.
-        node.reportConstraints(
+        cluster.fleet(id).reportConstraints(
                 new BuildConstraints(new TreeMap<>(), new TreeSet<>(id.equals(ORDERS) ? List.of() : encryption.keyIds())));
         DuePlans plans = new DuePlans(node::state, () -> node.status().role() == Role.LEADER, client::writer, encryption,
-                node::clocks, node::stops, (delay, task) -> loop.schedule(delay.toMillis(), task));
+                node.clock()::read, node::stops, (delay, task) -> loop.schedule(delay.toMillis(), task));
         node.addListener(new NodeListener() {
             @Override
             public void stateChanged(PublishedState before, PublishedState after) {

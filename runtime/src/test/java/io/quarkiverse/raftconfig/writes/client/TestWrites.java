@@ -3,10 +3,10 @@ package io.quarkiverse.raftconfig.writes.client;
 import java.time.Duration;
 import java.util.List;
 
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Backup;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Rollback;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.writes.kinds.ChangeWrite;
 import io.quarkiverse.raftconfig.writes.kinds.RestoreWrite;
 import io.quarkiverse.raftconfig.writes.kinds.RollbackWrite;

@@ -6,28 +6,48 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
-import io.quarkiverse.raftconfig.cluster.ask.ConnectedFollowers;
-import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
-import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
-import io.quarkiverse.raftconfig.cluster.node.trial.PastTrials;
+import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.checks.ConnectedFollowers;
+import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildConstraints;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.trials.host.PastTrials;
+import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Position;
 
 /** What the client does not ask a node for. */
-abstract class UnusedNode implements MemberNode {
+abstract class UnusedNode implements MemberNode, Fleet {
 
     /** Calls wait on the real clock, and a stall of the machine must not end them. */
     TimeLimits limits = new TimeLimits(10);
+
+    @Override
+    public Node node() {
+        return this;
+    }
+
+    @Override
+    public @Nullable TokenScope scope() {
+        return null;
+    }
+
+    @Override
+    public CompletionStage<List<Bytes>> send(Predicate<NodeId> members, Bytes message, boolean isForWrite, long timeoutMillis) {
+        throw new UnsupportedOperationException();
+    }
 
     @Override
     public Executor workers() {
@@ -111,11 +131,6 @@ abstract class UnusedNode implements MemberNode {
 
     @Override
     public CompletionStage<Position> takeSnapshot(long timeoutMillis) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CoordinatedTrial startTrial(CoordinatedTrial.Values values) {
         throw new UnsupportedOperationException();
     }
 

@@ -16,21 +16,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.cluster.disk.mapdb.MapDbRaftStore;
-import io.quarkiverse.raftconfig.cluster.node.call.Deadline;
-import io.quarkiverse.raftconfig.cluster.node.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.Entry;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Payload;
 import io.quarkiverse.raftconfig.raft.Position;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.call.Deadline;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.client.AnyThread;
 import io.quarkiverse.raftconfig.writes.client.InMemoryNode;
 import io.quarkiverse.raftconfig.writes.kinds.ImportWrite;
@@ -62,7 +62,7 @@ class LargestImportTest {
         Duration timeout = Duration.ofMinutes(1);
         return secrets.encrypted(file, Write.of(Write.Origin.HTTP, ImportWrite.KIND, file, timeout),
                 new WriteContext(node, node.state(), encryption, 0),
-                Deadline.after(timeout, node)).join();
+                Deadline.after(timeout, node.clock())).join();
     }
 
     @Test

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.StartReports;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
-import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
-import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart.Outcome;
-import io.quarkiverse.raftconfig.cluster.ask.model.StartInputs;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.checks.StartReports;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart.Outcome;
+import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
@@ -49,7 +49,7 @@ class FailedStartAdviceTest {
     }
 
     private static StartReports reportsOf(WiredNode member) {
-        return ((MemberNode) member.node()).applications().starts();
+        return ((MemberFleet) member.fleet()).applications().starts();
     }
 
     /** To the leader, so that the member which answers has got the report from another one. */

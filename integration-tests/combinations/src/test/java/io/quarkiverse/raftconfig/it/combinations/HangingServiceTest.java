@@ -51,7 +51,7 @@ class HangingServiceTest {
         WiredNode mounting = installation.startOrdersMounting(Map.of("shop.limit", "${smtp.password:5}"));
         installation.time().passMillis(2_000);
 
-        assertThat(installation.member().node().knownApplications().buildConstraints())
+        assertThat(installation.member().fleet().knownApplications().buildConstraints())
                 .hasEntrySatisfying(mounting.build(), it -> assertThat(it.used().mayInclude("smtp.password")).isTrue());
     }
 

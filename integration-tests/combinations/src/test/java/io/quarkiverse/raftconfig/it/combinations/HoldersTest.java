@@ -18,13 +18,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 
 /**
@@ -156,7 +156,7 @@ class HoldersTest {
         // given billing, which also has the profile orders, and rejects one value
         Installation installation = new Installation(Safeguard.DIRECT);
         WiredNode holder = start(installation);
-        installation.startBilling().node().runs(new QueryableApplication() {
+        installation.startBilling().fleet().runs(new QueryableApplication() {
             @Override
             public ApplicationBuild build() {
                 return new ApplicationBuild("billing", "1", List.of("billing", "orders"));

@@ -23,19 +23,19 @@ import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
 import io.quarkiverse.raftconfig.cluster.node.VirtualCluster;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.tls.ApplicationToken;
+import io.quarkiverse.raftconfig.fleet.followers.FeedTiming;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FeedTransport;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Name;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
-import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode.Deployment;
@@ -136,7 +136,7 @@ final class Installation {
         for (NodeId id : members) {
             cluster.start(id);
             cluster.loop(id).jumpWall(wallOffsetMillis);
-            nodes.put(id.value(), new WiredNode(cluster.node(id), cluster.loop(id), shop()));
+            nodes.put(id.value(), new WiredNode(cluster.fleet(id), cluster.loop(id), shop()));
         }
         cluster.awaitLeader();
         time().passMillis(SETTLE_MILLIS);

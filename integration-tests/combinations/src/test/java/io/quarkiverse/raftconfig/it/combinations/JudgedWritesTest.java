@@ -14,11 +14,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckResult;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
@@ -125,7 +125,7 @@ class JudgedWritesTest {
     void aRollbackNamesAnApplicationThatHasNotCheckedItsStart() {
         // given an application that answers only the check of types
         installation.json(member, put(REGION, "1"));
-        installation.startOrders(REQUIRED).node().runs(new QueryableApplication() {
+        installation.startOrders(REQUIRED).fleet().runs(new QueryableApplication() {
             @Override
             public ApplicationBuild build() {
                 return new ApplicationBuild("orders", "slow", List.of("orders"));

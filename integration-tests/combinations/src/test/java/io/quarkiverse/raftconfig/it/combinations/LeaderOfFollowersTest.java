@@ -6,7 +6,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.follow.FeedTiming;
+import io.quarkiverse.raftconfig.fleet.followers.FeedTiming;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.raft.NodeId;

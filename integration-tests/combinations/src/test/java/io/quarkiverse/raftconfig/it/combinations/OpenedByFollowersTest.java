@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;

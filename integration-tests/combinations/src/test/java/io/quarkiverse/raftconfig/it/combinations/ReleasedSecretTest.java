@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.cluster.node.TestSettings;
 import io.quarkiverse.raftconfig.cluster.node.VirtualCluster;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.raft.NodeId;
@@ -50,12 +51,12 @@ class ReleasedSecretTest {
         try (MapDbRaftStore store = MapDbRaftStore.open(directory.resolve("data"), id, () -> id, Runnable::run)) {
             // when a node starts with it
             SimLoop loop = empty.newLoop();
-            RaftNode node = RaftNode.start(
+            MemberFleet fleet = MemberFleet.start(
                     TestSettings.of(RaftSettings.DEFAULTS, new TreeMap<>(), 10_000, 16 << 20, 1024, 10_000, 600_000),
                     new RaftNode.Ports(loop, new NodeExecutors(loop::execute, loop::execute, loop::execute, loop::kill), store,
                             new InMemoryNetwork(empty.time(), new SplittableRandom(1)).transport(loop), new WorkTimeMetrics()),
                     new SplittableRandom(1));
-            WiredNode shop = new WiredNode(node, loop, empty.shop());
+            WiredNode shop = new WiredNode(fleet, loop, empty.shop());
 
             // then
             assertEndsSoon(shop);

@@ -16,8 +16,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 import io.quarkiverse.raftconfig.writes.kinds.ImportWrite;
 import io.quarkiverse.raftconfig.writes.model.ChangedByOthers;

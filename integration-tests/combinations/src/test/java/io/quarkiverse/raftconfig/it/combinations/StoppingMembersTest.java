@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.OutcomeUnknown;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerWritePolicy;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerWritePolicy;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 
 /** A token that the owner of {@code orders} has made covers no shared secrets. */

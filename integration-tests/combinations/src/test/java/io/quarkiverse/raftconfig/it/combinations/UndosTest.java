@@ -20,10 +20,10 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Level;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
-import io.quarkiverse.raftconfig.properties.state.EncryptedValue;
-import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 
 /** An undo takes back a whole revision, or nothing. */

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.FeedLink;
-import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FeedLink;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FeedTransport;
 import io.quarkiverse.raftconfig.sim.VirtualTime;
 
 /** The port of one member for its followers, in memory. The member and all followers share it. Its links never fail. */

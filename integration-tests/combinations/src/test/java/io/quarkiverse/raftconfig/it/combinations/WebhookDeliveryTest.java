@@ -21,7 +21,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.it.combinations.Endpoints.Attempt;
-import io.quarkiverse.raftconfig.properties.state.HistoryLimits;
+import io.quarkiverse.raftconfig.properties.command.HistoryLimits;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
 

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
-import io.quarkiverse.raftconfig.cluster.ask.model.StartInputs;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
+import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
 import io.quarkiverse.raftconfig.it.combinations.Combination.Safeguard;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent;
 import io.quarkiverse.raftconfig.runtime.boot.WiredNode;
@@ -295,7 +295,7 @@ class WebhookEventsTest {
     private static void report(Installation installation, String application, int id, InstanceStart.Outcome outcome,
             @Nullable StartInputs inputs) {
         var build = new ApplicationBuild(application, "1", List.of(application, "prod"));
-        installation.get(((MemberNode) installation.member().node()).applications().starts().add(List
+        installation.get(((MemberFleet) installation.member().fleet()).applications().starts().add(List
                 .of(new InstanceStart(id, build, "pod", installation.revision(), installation.now().toEpochMilli(), 0,
                         outcome, inputs))));
         installation.time().passMillis(2_000);

@@ -28,26 +28,26 @@ import io.quarkiverse.raftconfig.ConfigChanged;
 import io.quarkiverse.raftconfig.ConfigSnapshot;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
-import io.quarkiverse.raftconfig.cluster.ask.QueryableApplication;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.ask.model.StartInputs;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.node.ReleasedData;
-import io.quarkiverse.raftconfig.cluster.node.call.CallingThread;
-import io.quarkiverse.raftconfig.cluster.node.feed.FollowerNode;
-import io.quarkiverse.raftconfig.cluster.node.feed.MemberFeed;
-import io.quarkiverse.raftconfig.cluster.ports.FeedTransport;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeExecutors;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
-import io.quarkiverse.raftconfig.cluster.trial.HealthSample;
-import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe.Phase;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
+import io.quarkiverse.raftconfig.fleet.followers.host.MemberFeed;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FeedTransport;
+import io.quarkiverse.raftconfig.fleet.trials.HealthSample;
+import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe.Phase;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.Keyring;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
@@ -70,8 +70,8 @@ import io.quarkiverse.raftconfig.runtime.PlannedChangeLifecycle;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
 import io.quarkiverse.raftconfig.runtime.RaftConfigProducers;
 import io.quarkiverse.raftconfig.runtime.RaftConfigSourceFactory;
-import io.quarkiverse.raftconfig.runtime.answer.LocalApplication;
-import io.quarkiverse.raftconfig.runtime.answer.LocalValueChecks;
+import io.quarkiverse.raftconfig.runtime.checks.LocalApplication;
+import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
@@ -80,6 +80,7 @@ import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
+import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.client.UniConfigStore;
 import io.quarkus.runtime.LaunchMode;
@@ -148,17 +149,17 @@ public final class WiredNode {
         }
     }
 
-    public WiredNode(Node node, NodeEventLoop loop, Deployment deployment) {
-        this(node, loop, deployment, KEYS);
+    public WiredNode(Fleet fleet, NodeEventLoop loop, Deployment deployment) {
+        this(fleet, loop, deployment, KEYS);
     }
 
-    public WiredNode(Node node, NodeEventLoop loop, Deployment deployment, Keyring keys) {
-        this.node = node;
+    public WiredNode(Fleet fleet, NodeEventLoop loop, Deployment deployment, Keyring keys) {
+        this.node = fleet.node();
         this.loop = loop;
         Schema schema = schema(deployment.declared());
         ValidatedSettings settings = deployment.settings();
         NameRules names = settings.nameRules(schema.declaredNames(RecordKind::propertyOf, deployment.name()));
-        embedded = new EmbeddedNode(settings, new OneThread(loop), node, new SecretEncryption(id(), keys, names, Map::of),
+        embedded = new EmbeddedNode(settings, new OneThread(loop), fleet, new SecretEncryption(id(), keys, names, Map::of),
                 new WorkTimeMetrics(), null);
 
         start = new StartSequence(embedded);
@@ -182,6 +183,10 @@ public final class WiredNode {
             PlannedChangeLifecycle.start(embedded, member, client::writer);
             member.answerPeers(question -> api.answer(question).subscribeAsCompletionStage());
         }
+    }
+
+    public Fleet fleet() {
+        return embedded.fleet();
     }
 
     private static SmallRyeConfig configuration(StartSequence start, Schema schema, Deployment deployment) {
@@ -219,7 +224,7 @@ public final class WiredNode {
 
     /** Opens the port of this member for followers, which may write below {@code prefixes}. */
     public CompletionStage<Integer> serve(FeedTransport transport, List<String> prefixes) {
-        RaftNode member = (RaftNode) node;
+        MemberFleet member = (MemberFleet) fleet();
         MemberFeed feed = new MemberFeed(member, loop, transport,
                 new CheckedFollowersWrites(prefixes, client::writer, node::state), 10,
                 new SecretTokenAuthority(id(), List.of(PEER_SECRET), embedded.encryption()));

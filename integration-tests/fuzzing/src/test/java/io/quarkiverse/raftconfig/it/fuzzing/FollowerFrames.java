@@ -7,31 +7,31 @@ import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
-import io.quarkiverse.raftconfig.cluster.ask.model.OutdatedInstances;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.follow.FeedProtocol;
-import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
-import io.quarkiverse.raftconfig.cluster.follow.FeedStatus;
-import io.quarkiverse.raftconfig.cluster.follow.FollowerCensus;
-import io.quarkiverse.raftconfig.cluster.follow.FollowerIdentity;
-import io.quarkiverse.raftconfig.cluster.follow.FrameFragmenter;
-import io.quarkiverse.raftconfig.cluster.follow.GoldenFrames;
-import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
+import io.quarkiverse.raftconfig.fleet.checks.model.FailedReader;
+import io.quarkiverse.raftconfig.fleet.checks.model.OutdatedInstances;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.followers.FeedStatus;
+import io.quarkiverse.raftconfig.fleet.followers.FollowerIdentity;
+import io.quarkiverse.raftconfig.fleet.followers.FrameFragmenter;
+import io.quarkiverse.raftconfig.fleet.followers.GoldenFrames;
+import io.quarkiverse.raftconfig.fleet.followers.TokenAuthority;
+import io.quarkiverse.raftconfig.fleet.followers.serving.FeedProtocol;
+import io.quarkiverse.raftconfig.fleet.followers.serving.FollowerCensus;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.ScopeProjection;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 
 /** The packets of the followers' protocol. A source gets each frame from followers with each kind of credentials. */
 final class FollowerFrames implements Parser {

@@ -11,7 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quarkiverse.raftconfig.properties.state.RequestFingerprint;
+import io.quarkiverse.raftconfig.properties.command.RequestFingerprint;
 
 /**
  * The long run. Jazzer mutates the inputs of a target in another JVM, and keeps those that reach new code. Then the

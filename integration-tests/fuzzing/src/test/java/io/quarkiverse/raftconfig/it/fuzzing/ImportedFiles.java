@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.rest.files.FileFormat;
 import io.quarkiverse.raftconfig.rest.files.FileLimits;
 import io.quarkiverse.raftconfig.rest.files.FlagdFile;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.properties.command.PropertyValueRules;
 import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
@@ -13,10 +14,9 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.name.RestClientHeaderNames;
-import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
-import io.quarkiverse.raftconfig.reason.CodedReason;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 
 /** The rules that look into the name or the value of a property. */
 final class NamesAndValues {

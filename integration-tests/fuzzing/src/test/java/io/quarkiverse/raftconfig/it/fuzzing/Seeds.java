@@ -10,17 +10,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.Rollback;
+import io.quarkiverse.raftconfig.properties.command.SessionCommand;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Compare;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.Rollback;
-import io.quarkiverse.raftconfig.properties.state.SessionCommand;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Compare;
 
 /** Builds the seeds of parsers. */
 public final class Seeds {

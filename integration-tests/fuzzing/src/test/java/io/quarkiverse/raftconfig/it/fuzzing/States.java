@@ -9,24 +9,24 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.command.OutcomeCodec;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.RestorePart;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.properties.state.DeltaDecoder;
 import io.quarkiverse.raftconfig.properties.state.DeltaEncoder;
-import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.NextPlanStep;
-import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
-import io.quarkiverse.raftconfig.properties.state.PlannedTime;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
-import io.quarkiverse.raftconfig.properties.state.RestorePart;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /** The bytes from which a node gets a state. */
 final class States {

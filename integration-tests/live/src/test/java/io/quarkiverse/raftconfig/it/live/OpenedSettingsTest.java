@@ -32,8 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import com.fasterxml.jackson.databind.JsonNode;
 
 import io.agroal.api.AgroalDataSource;
-import io.quarkiverse.raftconfig.cluster.trial.TrialHealthProbe;
-import io.quarkiverse.raftconfig.runtime.platform.CredentialsTrialProbe;
+import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe;
+import io.quarkiverse.raftconfig.runtime.extensions.CredentialsTrialProbe;
 import io.quarkiverse.raftconfig.runtime.trial.ReadinessTrialProbe;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.arc.Arc;

@@ -52,12 +52,12 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.ReactiveConfigStore;
 import io.quarkiverse.raftconfig.Refused;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
 import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.node.RaftNode;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkus.runtime.annotations.StaticInitSafe;
 import io.quarkus.test.QuarkusUnitTest;
 import io.restassured.response.ValidatableResponse;
@@ -86,6 +86,8 @@ class SchemaApiTest {
 
     @Inject
     Node node;
+    @Inject
+    ConfigClient client;
 
     @Inject
     ConfigStore store;
@@ -117,7 +119,7 @@ class SchemaApiTest {
                 .map(it -> new Transaction.Change(it.getKey(), it.getValue(), Expectation.none())).toList();
 
         // when a follower wants to write them, then the application rejects those that it reads and can't use
-        await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(((RaftNode) node)
+        await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(client.fleet()
                 .knownApplications().check(() -> CheckRequest.of(CheckRequest.Topic.TYPES, 0, changes), true, true, 60_000)
                 .toCompletableFuture().get())
                 .satisfies(checked -> assertThat(checked.unchecked()).isEmpty())

@@ -25,10 +25,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import io.quarkiverse.raftconfig.ConfigStore;
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkus.test.QuarkusUnitTest;
 
 /** With a key, secrets are in clear text only in the application, and not in responses, files or logs. */

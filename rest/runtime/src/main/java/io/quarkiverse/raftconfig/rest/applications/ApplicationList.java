@@ -12,17 +12,17 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildInstances;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StoreCapacity;
-import io.quarkiverse.raftconfig.properties.state.StoreLimits;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
@@ -33,7 +33,7 @@ import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.smallrye.mutiny.Uni;
 
 /** Lists the running applications, and those that don't run or can't start. */
-public record ApplicationList(Node node, ApplicationTokens tokens, StoreLimits limits, NameRules names) {
+public record ApplicationList(Fleet fleet, ApplicationTokens tokens, StoreLimits limits, NameRules names) {
 
     /** The same threshold as in k8s/monitoring/alerts.yaml. */
     private static final double NEARLY_FULL = 0.9;
@@ -42,11 +42,11 @@ public record ApplicationList(Node node, ApplicationTokens tokens, StoreLimits l
         Caller caller = Caller.of(call);
         caller.requireAny();
         call.throwIfInvalid();
-        return RunningInstances.of(node).map(running -> {
+        return RunningInstances.of(fleet).map(running -> {
             ObjectNode view = view(running.census(), caller);
             running.missingMembers().forEach(view.putArray("missingMembers")::add);
             addFailedStarts(view.putArray("failedStarts"), running.census(), caller);
-            ClientVisibleState state = node.state().visible();
+            ClientVisibleState state = fleet.node().state().visible();
             notRunning(state, running.census().builds().keySet()).filter(it -> maySee(caller, it))
                     .forEach(view.putArray("notRunning")::add);
             ArrayNode invalid = view.putArray("invalidTokens");
@@ -58,7 +58,7 @@ public record ApplicationList(Node node, ApplicationTokens tokens, StoreLimits l
     }
 
     private void addSizes(ArrayNode list, Caller caller) {
-        PublishedState state = node.state();
+        PublishedState state = fleet.node().state();
         long max = limits.applicationBytes();
         PropertyOwners.applicationsIn(state.visible().table().properties()).filter(it -> maySee(caller, it))
                 .forEach(application -> {
@@ -70,8 +70,8 @@ public record ApplicationList(Node node, ApplicationTokens tokens, StoreLimits l
     }
 
     private void addFailedStarts(ArrayNode list, FeedFrame.Census census, Caller caller) {
-        FailedStartViews views = new FailedStartViews(node.state().visible(), census.builds(), names, caller.rights());
-        MembershipOperations.requireMember(node).applications().starts().failures().stream()
+        FailedStartViews views = new FailedStartViews(fleet.node().state().visible(), census.builds(), names, caller.rights());
+        MembershipOperations.applicationsOf(fleet).starts().failures().stream()
                 .filter(failed -> maySee(caller, failed.latest().build().application())).map(views::view).forEach(list::add);
     }
 
@@ -95,7 +95,7 @@ public record ApplicationList(Node node, ApplicationTokens tokens, StoreLimits l
                 byName.computeIfAbsent(build.application(), name -> new TreeMap<>()).put(build, instances);
             }
         });
-        ObjectNode view = Json.object().put("revision", node.state().revision());
+        ObjectNode view = Json.object().put("revision", fleet.node().state().revision());
         ArrayNode list = view.putArray("applications");
         byName.forEach((name, builds) -> add(list.addObject().put("name", name), builds));
         BuildInstances unknown = census.builds().get(ApplicationBuild.UNKNOWN);

@@ -10,14 +10,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckRequest;
-import io.quarkiverse.raftconfig.cluster.ask.model.CheckResult;
-import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
-import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
-import io.quarkiverse.raftconfig.cluster.follow.FeedRequest;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
-import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckResult;
+import io.quarkiverse.raftconfig.fleet.checks.model.PropertyCheckResult;
+import io.quarkiverse.raftconfig.fleet.checks.model.SchemaDescription;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.SourceNames;
@@ -39,7 +39,7 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 
 /** Asks one instance of an application what it declares, and which stored properties it uses. */
-public record ApplicationReads(Node node, NameRules names) {
+public record ApplicationReads(Fleet fleet, NameRules names) {
     private static final int QUESTIONS_AT_ONCE = 8;
 
     public Uni<ResponseBuilder> schema(ApiCall call, String application) {
@@ -53,7 +53,7 @@ public record ApplicationReads(Node node, NameRules names) {
 
     /** Of the running builds that are wanted, without those that don't answer. Only a member can ask them. */
     public Uni<List<SchemaDescription>> schemas(Predicate<ApplicationBuild> isWanted) {
-        return Multi.createFrom().iterable(MembershipOperations.requireMember(node).applications().builds())
+        return Multi.createFrom().iterable(MembershipOperations.applicationsOf(fleet).builds())
                 .filter(it -> !it.isUnknown() && !it.profiles().isEmpty() && isWanted.test(it))
                 .onItem().transformToUni(it -> describe(it).onFailure(Problem.class).recoverWithNull()).merge(QUESTIONS_AT_ONCE)
                 .collect().asList();
@@ -74,7 +74,7 @@ public record ApplicationReads(Node node, NameRules names) {
             return;
         }
         ArrayNode list = view.putArray("deployed");
-        SecretClassifier secrets = new SecretClassifier(names, node.state());
+        SecretClassifier secrets = new SecretClassifier(names, fleet.node().state());
         for (SchemaDescription.Deployed each : description.deployed()) {
             String value = description.packagedValue(each);
             boolean isHidden = value == null || secrets.isDeployedSecret(build.profiles(), each.name(), value);
@@ -91,7 +91,7 @@ public record ApplicationReads(Node node, NameRules names) {
         ApplicationBuild build = build(call, application);
         Rights rights = Caller.of(call).rights();
         return Uni.createFrom().deferred(() -> {
-            ClientVisibleState state = node.state().visible();
+            ClientVisibleState state = fleet.node().state().visible();
             List<Property> found = state.table().properties().tailMap(cursor == null ? "" : cursor.after(), false).values()
                     .stream()
                     .filter(it -> build.mayRead(ParsedName.of(it.name()).profile())
@@ -130,7 +130,7 @@ public record ApplicationReads(Node node, NameRules names) {
         String id = call.get("build");
         Caller.of(call).requireReadBelow(ParsedName.withProfile(application, ""));
         call.throwIfInvalid();
-        return MembershipOperations.requireMember(node).applications().builds().stream()
+        return MembershipOperations.applicationsOf(fleet).builds().stream()
                 .filter(it -> it.application().equals(application) && !it.isUnknown()
                         && (id == null || it.id().equals(id)))
                 // A build of an earlier version can't answer.
@@ -142,9 +142,9 @@ public record ApplicationReads(Node node, NameRules names) {
 
     private Uni<FeedResponse.Checked> ask(ApplicationBuild build, CheckRequest checkRequest) {
         FeedRequest.Check request = new FeedRequest.Check(build, checkRequest.values(), checkRequest);
-        long timeoutMillis = node.limits().request().toMillis();
+        long timeoutMillis = fleet.node().limits().request().toMillis();
         return RequestWorkers
-                .outcomeOf(node, () -> MembershipOperations.requireMember(node).applications().ask(request, timeoutMillis))
+                .outcomeOf(fleet.node(), () -> MembershipOperations.applicationsOf(fleet).ask(request, timeoutMillis))
                 .map(response -> {
                     if (response instanceof FeedResponse.Checked checked) {
                         return checked;

@@ -13,12 +13,12 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.RevisionMismatch;
-import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
@@ -36,13 +36,13 @@ import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
 /** Handles the request that retires an application: it removes everything that the store has of it, in one revision. */
-public record ApplicationRetirement(Node node, ConfigClient client, WriteResponses writeResponses, TokenSettings settings) {
+public record ApplicationRetirement(Fleet fleet, ConfigClient client, WriteResponses writeResponses, TokenSettings settings) {
 
     private static final String NOTE = "The history keeps the removed values, secrets too, until it drops their revisions. So do "
             + "earlier backups. A rollback can bring back the properties, but not the tokens and webhooks";
 
     public Uni<ResponseBuilder> retire(ApiCall call, String application) {
-        ApplicationTokens.requireOwner(call, application, node);
+        ApplicationTokens.requireOwner(call, application, fleet.node());
         new TokenRules(client.state().tokens(), settings.profilesOfOwners()).problemsOfRetirement(application)
                 .forEach(it -> call.checks().addViolation(it.name(), it.reason()));
         WriteRequest request = WriteRequest.of(call, WritePolicy.RETIRE, "dryRun", "approval", "comment");
@@ -59,7 +59,7 @@ public record ApplicationRetirement(Node node, ConfigClient client, WriteRespons
 
     /** Fails while an instance reads the properties of {@code application}, and if a member can't say whether one does. */
     public Uni<?> requireStopped(String application) {
-        return RunningInstances.of(node).invoke(running -> {
+        return RunningInstances.of(fleet).invoke(running -> {
             long instances = running.census().builds().entrySet().stream()
                     .filter(it -> it.getKey().has(application) || it.getKey().profiles().contains(application))
                     .mapToLong(it -> it.getValue().count()).sum();
@@ -90,7 +90,7 @@ public record ApplicationRetirement(Node node, ConfigClient client, WriteRespons
             ObjectNode view = view(application, state, request);
             long revision = written.applied().revision();
             if (written.proposal() == null && !request.isDryRun()) {
-                var unused = MembershipOperations.requireMember(node).applications().starts().retired(application, revision);
+                var unused = MembershipOperations.applicationsOf(fleet).starts().retired(application, revision);
             }
             return written.proposal() != null ? writeResponses.proposed(request, written, view)
                     : writeResponses.response(request, 200, revision, view.put("revision", revision));

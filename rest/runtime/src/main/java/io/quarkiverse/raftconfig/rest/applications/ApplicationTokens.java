@@ -16,10 +16,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.cluster.HostAndPort;
-import io.quarkiverse.raftconfig.cluster.follow.TokenAuthority;
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.followers.TokenAuthority;
+import io.quarkiverse.raftconfig.properties.command.PropertyValueRules;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.rest.access.Caller;
@@ -39,11 +40,11 @@ import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
 /** Creates, lists and withdraws the tokens with which one application follows. */
-public record ApplicationTokens(Node node, ConfigClient client, TokenSettings settings) {
+public record ApplicationTokens(Fleet fleet, ConfigClient client, TokenSettings settings) {
 
     /** Handles {@code {"profiles": ["staging"], "comment": "..."}}. Both fields are optional, and so is the body. */
     public Uni<ResponseBuilder> create(ApiCall call, String application) {
-        Caller caller = requireOwner(call, application, node);
+        Caller caller = requireOwner(call, application, fleet.node());
         boolean wantsText = call.wantsOnlyText();
         if (!wantsText) {
             MediaTypes.accepted(call.headers(), MediaTypes.JSON);
@@ -57,7 +58,7 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
             call.checks().throwIfInvalid();
             rules.checkOwnerLimits(caller, application, profiles);
         }
-        rules.problemsOfNewToken(application, profiles, MembershipOperations.requireMember(node).applications().builds())
+        rules.problemsOfNewToken(application, profiles, MembershipOperations.applicationsOf(fleet).builds())
                 .forEach(it -> call.checks().addViolation(it.name(), it.reason()));
         String comment = call.checks().comment(body);
         if (comment != null && !PropertyValueRules.isUnicode(comment)) {
@@ -102,7 +103,8 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
 
     /** The hosts of the members, with the port of this one. A single member has no address but that of the request. */
     private String follow(ApiCall call) {
-        Collection<String> members = MembershipOperations.requireMember(node).status().membership().addresses().values();
+        Collection<String> members = MembershipOperations.requireMember(fleet.node()).status().membership().addresses()
+                .values();
         Stream<String> hosts = members.size() > 1 ? members.stream().map(it -> HostAndPort.parse(it).host())
                 : Stream.of(call.host());
         return hosts.map(host -> new HostAndPort(host, settings.followersPort()).toString()).distinct()
@@ -110,8 +112,8 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
     }
 
     public Uni<ResponseBuilder> list(ApiCall call, String application) {
-        requireOwner(call, application, node);
-        return client.read(call.readOptions()).flatMap(state -> RunningInstances.of(node).map(running -> {
+        requireOwner(call, application, fleet.node());
+        return client.read(call.readOptions()).flatMap(state -> RunningInstances.of(fleet).map(running -> {
             ObjectNode view = Json.object().put("revision", state.revision());
             ArrayNode list = view.putArray("tokens");
             state.tokens().stream().filter(it -> it.scope().application().equals(application))
@@ -135,19 +137,19 @@ public record ApplicationTokens(Node node, ConfigClient client, TokenSettings se
         if (!isValid(token)) {
             view.put("invalid", true);
         }
-        TokenAuthority authority = node.followers().tokens();
+        TokenAuthority authority = fleet.followers().tokens();
         return authority == null || authority.issuer().equals(token.scope().issuer()) ? view
                 : view.put("ofEarlierSecret", true);
     }
 
     /** False if this member serves followers, but lacks the peer secret from which the token was made. */
     public boolean isValid(StoredToken token) {
-        TokenAuthority authority = node.followers().tokens();
+        TokenAuthority authority = fleet.followers().tokens();
         return authority == null ? settings.followersPort() == 0 : authority.secretsOf(token.scope()) != null;
     }
 
     public Uni<ResponseBuilder> withdraw(ApiCall call, String application, String id) {
-        Caller caller = requireOwner(call, application, node);
+        Caller caller = requireOwner(call, application, fleet.node());
         RequestTimeout timeout = call.timeout();
         call.throwIfInvalid();
         // Somebody may send the token in place of its id.

@@ -13,8 +13,8 @@ import io.quarkiverse.raftconfig.rest.cluster.ConsoleSettings;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
-import io.quarkiverse.raftconfig.runtime.uses.DeployedValues;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.usage.DeployedValues;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 
 /** Builds the JSON for the {@link DeployedValues} of the application on this node. */

@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
@@ -35,9 +36,9 @@ import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.rest.properties.PropertyReads;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
-import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
-import io.quarkiverse.raftconfig.runtime.uses.PropertyUsageAnalyzer;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.usage.OutdatedValueFinder;
+import io.quarkiverse.raftconfig.runtime.usage.PropertyUsageAnalyzer;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
@@ -50,6 +51,7 @@ public final class EffectiveValueReads {
     /** The size of a page, because nodes exchange a page in one message. */
     private static final long PAGE_BYTES = 1 << 20;
 
+    private final Fleet fleet;
     private final Node node;
     private final NameRules names;
     private final UsageReporter usageReporter;
@@ -59,9 +61,10 @@ public final class EffectiveValueReads {
     private final OverrideResolver overrideResolver;
     private final DeployedValueViews deployedViews;
 
-    public EffectiveValueReads(Node node, ConfigClient client, UsageReporter usageReporter, LiveComponentRegistry components,
+    public EffectiveValueReads(Fleet fleet, ConfigClient client, UsageReporter usageReporter, LiveComponentRegistry components,
             DeployedValueViews deployedViews) {
-        this.node = node;
+        this.fleet = fleet;
+        this.node = fleet.node();
         this.names = client.validator().names();
         this.usageReporter = usageReporter;
         this.usageAnalyzer = usageReporter.usageAnalyzer();
@@ -126,8 +129,8 @@ public final class EffectiveValueReads {
         Predicate<String> isOnPage = name -> name.startsWith(request.prefix()) && (after == null || name.compareTo(after) > 0)
                 && (last == null || name.compareTo(last) <= 0);
         SortedMap<String, SortedSet<String>> own = outdatedValueFinder.find(isOnPage);
-        SortedMap<String, Long> ofFollowers = node.followers().outdated().byName();
-        ArrayNode list = view.put("followers", node.followers().total().followers()).putArray("restartPending");
+        SortedMap<String, Long> ofFollowers = fleet.followers().outdated().byName();
+        ArrayNode list = view.put("followers", fleet.followers().total().followers()).putArray("restartPending");
         Stream.concat(own.keySet().stream(), ofFollowers.keySet().stream().filter(isOnPage)).sorted().distinct()
                 .forEach(name -> {
                     ObjectNode application = list.addObject().put("name", name)

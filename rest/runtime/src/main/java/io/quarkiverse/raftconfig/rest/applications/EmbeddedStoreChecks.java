@@ -1,8 +1,8 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 
@@ -12,13 +12,13 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
  *
  * @param build of the application on this node
  */
-public record EmbeddedStoreChecks(Node node, ApplicationBuild build) {
+public record EmbeddedStoreChecks(Fleet fleet, ApplicationBuild build) {
     /** Returns {@code call}, unless it writes own properties of that application, and nobody else reads them. */
     public ApiCall checked(ApiCall call) {
         String name = build.application();
-        if (node instanceof MemberNode member && name.equals(call.get("application")) && !build.has(name)
+        if (fleet instanceof MemberFleet member && name.equals(call.get("application")) && !build.has(name)
                 && member.applications().builds().stream().noneMatch(it -> it.has(name))
-                && node.state().visible().tokens().stream().noneMatch(it -> it.scope().application().equals(name))) {
+                && fleet.node().state().visible().tokens().stream().noneMatch(it -> it.scope().application().equals(name))) {
             throw Problem.invalid("application", "names the application in which this store is embedded. That application has "
                     + "no own properties, so the values would have no effect. Leave out this option");
         }

@@ -5,11 +5,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-import io.quarkiverse.raftconfig.cluster.ask.RunningApplications;
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.checks.RunningApplications;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
 import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
@@ -24,16 +23,15 @@ import io.smallrye.mutiny.Uni;
 record RunningInstances(FeedFrame.Census census, List<String> missingMembers) {
 
     /** @throws Problem on a follower */
-    static Uni<RunningInstances> of(Node node) {
-        MemberNode self = MembershipOperations.requireMember(node);
-        RunningApplications applications = self.applications();
-        MemberStatus status = self.status();
+    static Uni<RunningInstances> of(Fleet fleet) {
+        RunningApplications applications = MembershipOperations.applicationsOf(fleet);
+        MemberStatus status = MembershipOperations.requireMember(fleet.node()).status();
         SortedMap<NodeId, CompletableFuture<FeedFrame.Census>> answers = new TreeMap<>();
         answers.put(status.identity().nodeId(), applications.census().toCompletableFuture());
         status.membership().replicas().forEach(replica -> answers.computeIfAbsent(replica.node(),
-                member -> applications.censusOf(member, node.limits().censusMillis()).toCompletableFuture()));
+                member -> applications.censusOf(member, fleet.node().limits().censusMillis()).toCompletableFuture()));
         return RequestWorkers
-                .outcomeOf(node, () -> CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new)))
+                .outcomeOf(fleet.node(), () -> CompletableFuture.allOf(answers.values().toArray(CompletableFuture<?>[]::new)))
                 .map(done -> new RunningInstances(FeedFrame.Census.sum(answers.values().stream().map(CompletableFuture::join)),
                         answers.entrySet().stream().filter(it -> it.getValue().join().builds().isEmpty())
                                 .map(it -> it.getKey().value()).toList()));

@@ -5,7 +5,7 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.SchemaDescription;
+import io.quarkiverse.raftconfig.fleet.checks.model.SchemaDescription;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
 import io.quarkiverse.raftconfig.runtime.schema.ConstraintDetails;
 import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.smallrye.mutiny.Uni;
 
 /** Lists what a build of an application declares: which values are allowed, and which class declares them. */

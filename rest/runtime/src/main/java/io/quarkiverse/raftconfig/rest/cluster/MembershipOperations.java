@@ -21,6 +21,9 @@ import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.checks.RunningApplications;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rest.access.Caller;
@@ -100,6 +103,12 @@ public final class MembershipOperations {
             throw Problem.conflict("This node is a follower. Send the request to a member");
         }
         return member;
+    }
+
+    /** @throws Problem on a follower, which does not know the applications on other nodes */
+    public static RunningApplications applicationsOf(Fleet fleet) {
+        requireMember(fleet.node());
+        return ((MemberFleet) fleet).applications();
     }
 
     /** @param wanted computes the new members from the index in {@code If-Match} and the status of this node */

@@ -13,16 +13,17 @@ import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
-import io.quarkiverse.raftconfig.cluster.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerStatus;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.ClusterId;
@@ -38,13 +39,14 @@ import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
-import io.quarkiverse.raftconfig.runtime.uses.OutdatedValueFinder;
+import io.quarkiverse.raftconfig.runtime.usage.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.smallrye.mutiny.Uni;
 
 /** Shows the status of a node, from what it knows itself. */
 public final class StatusReads {
 
+    private final Fleet fleet;
     private final Node node;
     private final Schema schema;
     private final OutdatedValueFinder outdatedValueFinder;
@@ -56,11 +58,12 @@ public final class StatusReads {
     private CompletableFuture<Optional<Long>> freeBytes = CompletableFuture.completedFuture(Optional.empty());
     private final ConsoleSettings settings;
 
-    public StatusReads(Node node, Schema schema, OutdatedValueFinder outdatedValueFinder, LiveComponentRegistry components,
+    public StatusReads(Fleet fleet, Schema schema, OutdatedValueFinder outdatedValueFinder, LiveComponentRegistry components,
             ConfigClient client,
             ExtensionVersion version,
             DiskSpace disk, ConsoleSettings settings) {
-        this.node = node;
+        this.fleet = fleet;
+        this.node = fleet.node();
         this.schema = schema;
         this.encryption = client.validator().encryption();
         this.outdatedValueFinder = outdatedValueFinder;
@@ -149,10 +152,10 @@ public final class StatusReads {
         if (status instanceof FollowerStatus follower) {
             view.put("ageMillis", follower.ageMillis());
         }
-        FeedFrame.Report followers = node.followers().total();
+        FeedFrame.Report followers = fleet.followers().total();
         view.putObject("followers").put("count", followers.followers())
                 .put("lowestRevision", followers.followers() == 0 ? null : followers.lowestRevision())
-                .put("restartPending", node.followers().outdated().instances());
+                .put("restartPending", fleet.followers().outdated().instances());
         view.put("peersInPlainText", 0).putArray("peers");
         if (status instanceof MemberStatus member) {
             fillIn(view, member);

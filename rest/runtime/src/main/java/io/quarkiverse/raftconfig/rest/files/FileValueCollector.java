@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 

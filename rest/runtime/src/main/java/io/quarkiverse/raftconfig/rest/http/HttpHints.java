@@ -2,8 +2,8 @@ package io.quarkiverse.raftconfig.rest.http;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.reason.CodedReason;
-import io.quarkiverse.raftconfig.reason.ContextArguments;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.ContextArguments;
 
 /** The ways out for those who send requests themselves: parameters, headers and routes. Other clients have their own. */
 final class HttpHints {

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * How many bytes of heap the parts of a request take at its peak, with all their copies. The figures are rounded up from the

@@ -4,7 +4,7 @@ import java.util.Map;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
 
 /** The JSON of reasons. */
 public final class ReasonViews {

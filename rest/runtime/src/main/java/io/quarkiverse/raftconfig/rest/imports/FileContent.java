@@ -8,7 +8,7 @@ import java.util.SortedSet;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.reason.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
 
 /**
  * What an import has read from its file: first with the names that the file has, and then with the stored ones.

@@ -13,7 +13,7 @@ import io.quarkiverse.raftconfig.properties.name.LogLevelNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.rest.properties.WriteRequest;

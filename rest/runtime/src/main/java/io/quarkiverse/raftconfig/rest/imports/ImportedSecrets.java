@@ -13,11 +13,11 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
 /**

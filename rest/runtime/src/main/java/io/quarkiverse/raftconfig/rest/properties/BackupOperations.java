@@ -10,8 +10,8 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.Backup;
-import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;

@@ -19,22 +19,22 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.BuildConstraints;
-import io.quarkiverse.raftconfig.cluster.ask.model.ChangeEffect;
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.cluster.ask.model.PropertyCheckResult;
-import io.quarkiverse.raftconfig.cluster.ask.model.PropertyUsage;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildConstraints;
+import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.fleet.checks.model.PropertyCheckResult;
+import io.quarkiverse.raftconfig.fleet.checks.model.PropertyUsage;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
-import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.usage.ReplacedValueFinder;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
 
 /**

@@ -19,9 +19,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
-import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
@@ -43,11 +42,9 @@ import io.smallrye.mutiny.Uni;
 public final class HistoryReads {
 
     private final ConfigClient client;
-    private final Node node;
     private final NameRules names;
 
-    public HistoryReads(ConfigClient client, Node node) {
-        this.node = node;
+    public HistoryReads(ConfigClient client) {
         this.client = client;
         this.names = client.validator().names();
     }
@@ -187,7 +184,7 @@ public final class HistoryReads {
             call.memory().add(entry.memoryBytes());
             list.add(each.apply(entry));
             // Not a field of the revision, which is the same on all nodes.
-            if (node.pastTrials().wasTried(entry.revision)) {
+            if (client.fleet().pastTrials().wasTried(entry.revision)) {
                 view.withArray("tried").add(entry.revision.revision());
             }
             bytes += entry.proposal == null ? 0 : entry.proposal.names().stream().mapToLong(String::length).sum();

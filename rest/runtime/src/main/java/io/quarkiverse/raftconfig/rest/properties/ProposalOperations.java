@@ -17,18 +17,17 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.ReadOptions;
 import io.quarkiverse.raftconfig.RevisionMismatch;
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
-import io.quarkiverse.raftconfig.cluster.node.Node;
-import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
-import io.quarkiverse.raftconfig.properties.state.Cause;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
-import io.quarkiverse.raftconfig.reason.CodedReason;
-import io.quarkiverse.raftconfig.reason.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
@@ -59,15 +58,13 @@ public final class ProposalOperations {
 
     private final WriteResponses writeResponses;
     private final ConfigClient client;
-    private final Node node;
     private final NameRules names;
     private final Function<String, Uni<?>> requireStopped;
 
     /** @param requireStopped fails while the application with that name runs */
-    public ProposalOperations(WriteResponses writeResponses, ConfigClient client, Node node,
+    public ProposalOperations(WriteResponses writeResponses, ConfigClient client,
             Function<String, Uni<?>> requireStopped) {
         this.requireStopped = requireStopped;
-        this.node = node;
         this.writeResponses = writeResponses;
         this.client = client;
         this.names = client.validator().names();
@@ -116,7 +113,7 @@ public final class ProposalOperations {
     }
 
     private ObjectNode withFailedTrial(ObjectNode view, long proposal) {
-        CoordinatedTrial.Failure failed = node.pastTrials().failureOf(proposal);
+        CoordinatedTrial.Failure failed = client.fleet().pastTrials().failureOf(proposal);
         if (failed != null) {
             view.putObject("failedTrial").put("at", failed.at().toString()).put("reason", failed.reason());
         }
@@ -164,7 +161,7 @@ public final class ProposalOperations {
                             .chain(() -> client
                                     .write(whole.write(new ApprovalWrite(number), approval).with(Write.Option.AFTER_READ)))
                             .invoke(completed -> {
-                                if (retired != null && !whole.isDryRun() && node instanceof MemberNode member) {
+                                if (retired != null && !whole.isDryRun() && client.fleet() instanceof MemberFleet member) {
                                     var unused = member.applications().starts().retired(retired,
                                             completed.applied().revision());
                                 }

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.Property;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.cluster.ask.model.ReplacedValue;
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.fleet.checks.model.ReplacedValue;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
@@ -20,9 +20,9 @@ import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.rest.access.Rights;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
-import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder;
-import io.quarkiverse.raftconfig.runtime.uses.ReplacedValueFinder.Shown;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.usage.ReplacedValueFinder;
+import io.quarkiverse.raftconfig.runtime.usage.ReplacedValueFinder.Shown;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 
 /**
  * Adds to a response the deployed values that a new property replaces. It shows no value that the caller could not read from

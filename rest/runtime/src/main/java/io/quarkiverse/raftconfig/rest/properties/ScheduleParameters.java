@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.state.PlannedTime;
+import io.quarkiverse.raftconfig.properties.command.PlannedTime;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.writes.model.WriteSchedule;
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.WriteOptions;
-import io.quarkiverse.raftconfig.cluster.follow.ObjectionKind;
+import io.quarkiverse.raftconfig.fleet.followers.ObjectionKind;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.RequestTimeout;
 

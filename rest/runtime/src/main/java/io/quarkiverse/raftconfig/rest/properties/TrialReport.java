@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.follow.FeedFrame;
-import io.quarkiverse.raftconfig.cluster.follow.TrialEvidence;
-import io.quarkiverse.raftconfig.cluster.follow.TrialTally;
-import io.quarkiverse.raftconfig.cluster.node.trial.CoordinatedTrial;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.TrialEvidence;
+import io.quarkiverse.raftconfig.fleet.followers.TrialTally;
+import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.writes.model.TrialBeforeWrite;
 import io.smallrye.mutiny.Uni;

@@ -6,9 +6,9 @@ import jakarta.ws.rs.core.Response.ResponseBuilder;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;

@@ -24,19 +24,19 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.CombinedCheckResults;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedReader;
-import io.quarkiverse.raftconfig.cluster.follow.FeedResponse;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.fleet.checks.model.FailedReader;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
@@ -50,7 +50,7 @@ import io.quarkiverse.raftconfig.rest.http.ReasonViews;
 import io.quarkiverse.raftconfig.rest.http.RequestWorkers;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.runtime.source.OverrideResolver;
-import io.quarkiverse.raftconfig.runtime.uses.UsageReporter;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
@@ -79,7 +79,7 @@ public final class WriteResponses {
         this.names = validator.names();
         this.overrideResolver = usageReporter.overrideResolver();
         this.effects = new EffectViews(usageReporter, validator.values(), build,
-                node.knownApplications()::buildConstraints,
+                client.fleet().knownApplications()::buildConstraints,
                 new ReplacedValueViews(node, usageReporter, build, showsDeployed));
         this.overridden = new OverriddenSharedValues(node, names);
         this.build = build;
@@ -277,7 +277,7 @@ public final class WriteResponses {
 
     /** Adds the members, and the followers if there are any. Waits for both at the same time. */
     private Uni<ObjectNode> withAll(ObjectNode view, long revision, WriteRequest request, Duration timeout) {
-        CompletionStage<FeedResponse.Awaited> followers = node.awaitOnFollowers(revision, timeout.toMillis());
+        CompletionStage<FeedResponse.Awaited> followers = client.fleet().awaitOnFollowers(revision, timeout.toMillis());
         return (node instanceof MemberNode member ? withMembers(view, revision, request, timeout, member)
                 : withThisFollower(view, revision, request, timeout))
                 .flatMap(it -> RequestWorkers.outcomeOf(node, () -> followers))

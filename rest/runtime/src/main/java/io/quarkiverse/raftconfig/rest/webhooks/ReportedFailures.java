@@ -7,10 +7,10 @@ import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.StartReports;
-import io.quarkiverse.raftconfig.cluster.ask.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedStarts;
-import io.quarkiverse.raftconfig.cluster.ask.model.InstanceStart;
+import io.quarkiverse.raftconfig.fleet.checks.StartReports;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.FailedStarts;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
 
 /** The failed starts that one webhook has got, until it has also got their end. Not thread-safe. */
 final class ReportedFailures {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.node.trial.PastTrials;
+import io.quarkiverse.raftconfig.fleet.trials.host.PastTrials;
 
 /** Which of the failed trials that the leader remembers one webhook has got. Trials are not in the history. Not thread-safe. */
 final class ReportedTrials {

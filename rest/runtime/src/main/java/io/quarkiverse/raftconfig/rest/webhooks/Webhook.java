@@ -7,9 +7,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.Expectation;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 
 /**
  * A {@link StoredWebhook} with its values parsed, except for the secret. These values are part of the format.

@@ -6,10 +6,10 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ask.StartReports;
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedStarts;
+import io.quarkiverse.raftconfig.fleet.checks.StartReports;
+import io.quarkiverse.raftconfig.fleet.checks.model.FailedStarts;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookEvent.EventType;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookRetries.Step;
 

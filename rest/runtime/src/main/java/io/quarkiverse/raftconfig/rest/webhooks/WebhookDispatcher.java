@@ -15,15 +15,16 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-import io.quarkiverse.raftconfig.cluster.ask.model.FailedStarts;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.checks.model.FailedStarts;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.StoredWebhook;
-import io.quarkiverse.raftconfig.properties.state.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -44,6 +45,7 @@ public final class WebhookDispatcher {
     /** Each stored progress is a revision, which takes room in the history. */
     private static final long SAVE_INTERVAL_MILLIS = 60_000;
 
+    private final MemberFleet fleet;
     private final MemberNode member;
     private final WebhookSettings settings;
     private final WebhookSender sender;
@@ -67,9 +69,10 @@ public final class WebhookDispatcher {
         void schedule(Duration delay, Runnable task);
     }
 
-    public WebhookDispatcher(MemberNode member, ConfigClient client, WebhookSettings settings, WebhookSender sender,
+    public WebhookDispatcher(MemberFleet fleet, ConfigClient client, WebhookSettings settings, WebhookSender sender,
             Timer timer) {
-        this.member = member;
+        this.fleet = fleet;
+        this.member = fleet.node();
         this.settings = settings;
         this.sender = sender;
         this.writer = new WebhookWriter(client);
@@ -158,7 +161,7 @@ public final class WebhookDispatcher {
         List<Webhook> active = ofLeader().stream().filter(it -> !isPaused(it)).toList();
         deliveries.keySet().retainAll(active.stream().map(Webhook::id).collect(Collectors.toSet()));
         active.forEach(it -> deliveries.computeIfAbsent(it.id(),
-                id -> new WebhookDelivery(it, member.applications().starts(), new ReportedTrials(member.pastTrials(), now()))));
+                id -> new WebhookDelivery(it, fleet.applications().starts(), new ReportedTrials(fleet.pastTrials(), now()))));
         if (!deliveries.isEmpty()) {
             List<FailedStarts> failedStarts = failedStarts();
             deliveries.values().forEach(it -> sendNext(it, failedStarts));
@@ -166,7 +169,7 @@ public final class WebhookDispatcher {
     }
 
     private List<FailedStarts> failedStarts() {
-        return member.applications().starts().failures();
+        return fleet.applications().starts().failures();
     }
 
     private void sendNext(WebhookDelivery delivery, List<FailedStarts> failedStarts) {
@@ -178,14 +181,16 @@ public final class WebhookDispatcher {
         delivery.update(Webhook.of(stored));
         WebhookEvent event;
         try {
-            event = delivery.takeNext(eventsOf(delivery, state), state.revision(), failedStarts, member.nowMillis(), now());
+            event = delivery.takeNext(eventsOf(delivery, state), state.revision(), failedStarts, member.clock().nowMillis(),
+                    now());
         } catch (RuntimeException e) {
-            goOnAfter(delivery.failedToPrepare(resultOfBug(e), member.nowMillis()), delivery);
+            goOnAfter(delivery.failedToPrepare(resultOfBug(e), member.clock().nowMillis()), delivery);
             return;
         }
         if (event != null) {
             var unused = send(delivery.webhook(), event, TIMEOUT).thenAccept(result -> guarded(
-                    () -> goOnAfter(delivery.sent(event, result, eventsOf(delivery, state()), member.nowMillis()), delivery)));
+                    () -> goOnAfter(delivery.sent(event, result, eventsOf(delivery, state()), member.clock().nowMillis()),
+                            delivery)));
         }
     }
 
@@ -211,14 +216,14 @@ public final class WebhookDispatcher {
     }
 
     private void saveProgress() {
-        if (member.nowMillis() < nextSaveMillis) {
+        if (member.clock().nowMillis() < nextSaveMillis) {
             return;
         }
         ClientVisibleState state = state();
         List<Change> changes = deliveries.values().stream()
                 .flatMap(it -> Stream.ofNullable(it.unsavedProgress(eventsOf(it, state)))).toList();
         if (!changes.isEmpty()) {
-            nextSaveMillis = member.nowMillis() + SAVE_INTERVAL_MILLIS;
+            nextSaveMillis = member.clock().nowMillis() + SAVE_INTERVAL_MILLIS;
             // If this fails, the progress is still unsaved at the next time.
             var unused = writer.saveProgress(changes, TIMEOUT);
         }
@@ -254,7 +259,7 @@ public final class WebhookDispatcher {
         return tests.computeIfAbsent(webhook.id(),
                 id -> send(webhook, eventsOf(delivery, state()).test(now()), timeout).thenApply(result -> {
                     tests.remove(id);
-                    delivery.tested(result, member.nowMillis());
+                    delivery.tested(result, member.clock().nowMillis());
                     return result;
                 }));
     }
@@ -264,6 +269,6 @@ public final class WebhookDispatcher {
     }
 
     private Instant now() {
-        return Instant.ofEpochMilli(member.wallClockMillis());
+        return Instant.ofEpochMilli(member.clock().wallClockMillis());
     }
 }

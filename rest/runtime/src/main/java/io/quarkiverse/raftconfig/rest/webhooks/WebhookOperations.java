@@ -19,10 +19,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.NoLeader;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
-import io.quarkiverse.raftconfig.properties.state.PropertyValueRules;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.properties.command.PropertyValueRules;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights;
@@ -64,7 +64,7 @@ public final class WebhookOperations {
     /** On a member, this also starts the dispatcher, which sends the events while the member leads. */
     public static WebhookOperations start(Node node, ConfigClient client, WebhookSettings settings, WebhookSender sender,
             WebhookDispatcher.Timer timer) {
-        if (!(node instanceof MemberNode member)) {
+        if (!(client.fleet() instanceof MemberFleet member)) {
             return new WebhookOperations(node, client, settings, null);
         }
         WebhookDispatcher dispatcher = new WebhookDispatcher(member, client, settings, sender, timer);

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.quarkiverse.raftconfig.reason.CodedReason;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
 
 /** The files that people have from other tools: {@code .env} files, manifests, and the output of other stores. */
 class OtherToolsFilesTest {

@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.state.ConfigState;
-import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.Entry;
 import io.quarkiverse.raftconfig.raft.Payload;

@@ -6,14 +6,14 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.command.Command;
+import io.quarkiverse.raftconfig.properties.command.SessionCommand;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.RecordKind.Encryption;
-import io.quarkiverse.raftconfig.properties.state.SessionCommand;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
 
 /**
  * Rejects, on the leader, a write that would store clear text for a secret name. The member that encoded the write may not yet

@@ -19,7 +19,7 @@ import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 
 /**
  * Sends the requests of this node's callers to the leader, which may be this node: writes ({@link WriteToLeader}), reads and

@@ -7,10 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -18,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.node.host.NodeComponent;
 import io.quarkiverse.raftconfig.cluster.node.host.SharedNodeServices;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MessageReceiver;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
 import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
@@ -31,18 +29,16 @@ import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /**
  * Sends and answers the queries that each member answers for itself, leader or not: whether it has applied a revision, what its
- * application uses, and what its followers report. Lives on the loop.
+ * application uses, and the messages for its {@link MessageReceiver}. Lives on the loop.
  */
 public final class MemberQueryService extends NodeComponent {
     /** For each place, so that an answer fits into a frame. */
     private static final int REJECTED_NAMES_MAX = 20;
 
-    private volatile LongFunction<CompletableFuture<List<RejectedValues>>> catchUp = revision -> CompletableFuture
-            .completedFuture(List.of());
     private volatile @Nullable Function<PeerRequest.ToApplication, CompletionStage<Bytes>> application;
-    private volatile @Nullable BiFunction<NodeId, Bytes, CompletionStage<Bytes>> followers;
-    private volatile Consumer<Set<NodeId>> onMembers = connected -> {
-    };
+    /** Set before the node begins. */
+    @SuppressWarnings("NullAway.Init")
+    private volatile MessageReceiver receiver;
 
     MemberQueryService(SharedNodeServices services) {
         super(services);
@@ -85,7 +81,7 @@ public final class MemberQueryService extends NodeComponent {
     }
 
     private CompletionStage<PeerResponse> awaitApplication(long revision, long deadlineMillis) {
-        CompletableFuture<List<RejectedValues>> caughtUp = catchUp.apply(revision);
+        CompletableFuture<List<RejectedValues>> caughtUp = receiver.catchUpWith(revision);
         if (!caughtUp.isDone()) {
             var unused = caughtUp
                     .whenComplete(
@@ -99,15 +95,6 @@ public final class MemberQueryService extends NodeComponent {
                     it.names().stream().limit(REJECTED_NAMES_MAX).toList())).toList();
             return places.isEmpty() ? new PeerResponse.Done() : new PeerResponse.Rejected(places);
         });
-    }
-
-    /**
-     * From any thread.
-     *
-     * @param catchUp brings the application to a revision, and returns what it has rejected; must not block
-     */
-    public void catchUpWith(LongFunction<CompletableFuture<List<RejectedValues>>> catchUp) {
-        this.catchUp = catchUp;
     }
 
     /** Lets other nodes ask the application on this one. From any thread. */
@@ -133,34 +120,24 @@ public final class MemberQueryService extends NodeComponent {
         });
     }
 
-    /**
-     * Lets other members send frames to this one: see {@link PeerRequest.OfFollowers}. From any thread.
-     *
-     * @param followers gets the member that asks, and its message
-     * @param onMembers gets the other members that are connected, whenever that changes
-     */
-    public void answerForFollowers(BiFunction<NodeId, Bytes, CompletionStage<Bytes>> followers,
-            Consumer<Set<NodeId>> onMembers) {
-        this.followers = followers;
-        this.onMembers = onMembers;
+    public void deliverTo(MessageReceiver receiver) {
+        this.receiver = receiver;
     }
 
     /** To be called when other nodes are connected than before. */
     public void peersChanged() {
-        onMembers.accept(transport.connected().keySet());
+        receiver.connected(transport.connected().keySet(), transport::featureLevel);
     }
 
     CompletionStage<PeerResponse> answer(NodeId from, PeerRequest.OfFollowers question) {
-        BiFunction<NodeId, Bytes, CompletionStage<Bytes>> asked = followers;
-        return asked == null ? PeerResponse.failed(RequestFailure.CONFLICT, "this node does not serve followers")
-                : asked.apply(from, question.message()).thenApply(PeerResponse.OfFollowers::new);
+        return receiver.answer(from, question.message()).thenApply(PeerResponse.OfFollowers::new);
     }
 
     /**
      * @param members which of the other members are asked
      * @return the answers that arrive before the deadline
      */
-    public CompletionStage<List<Bytes>> askAboutFollowers(Predicate<NodeId> members, Bytes message, long deadlineMillis) {
+    public CompletionStage<List<Bytes>> send(Predicate<NodeId> members, Bytes message, long deadlineMillis) {
         PeerRequest question = new PeerRequest.OfFollowers(message);
         long leftMillis = Math.max(1, deadlineMillis - loop.nowMillis());
         List<Bytes> received = new ArrayList<>();

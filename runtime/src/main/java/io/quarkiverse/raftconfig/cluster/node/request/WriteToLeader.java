@@ -12,18 +12,18 @@ import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
 import io.quarkiverse.raftconfig.cluster.ports.TraceContext;
 import io.quarkiverse.raftconfig.cluster.ports.WriteTracer;
-import io.quarkiverse.raftconfig.properties.state.Cause;
-import io.quarkiverse.raftconfig.properties.state.Command;
+import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.Command;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.OutcomeCodec;
+import io.quarkiverse.raftconfig.properties.command.SessionCommand;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.properties.state.Features;
-import io.quarkiverse.raftconfig.properties.state.MalformedStateException;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.OutcomeCodec;
-import io.quarkiverse.raftconfig.properties.state.SessionCommand;
-import io.quarkiverse.raftconfig.properties.state.StampedCommand;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.reason.RejectedWrite;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 
 /**
  * Forwards a write to the leader, or appends it if this node leads. A write in a session ({@link SessionCommand}) is applied

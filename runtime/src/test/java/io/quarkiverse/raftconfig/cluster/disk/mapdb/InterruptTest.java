@@ -38,8 +38,9 @@ import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.cluster.ports.StoredSnapshot;
 import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
-import io.quarkiverse.raftconfig.properties.state.Outcome;
-import io.quarkiverse.raftconfig.properties.state.Transaction;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.FeatureLevel;
 import io.quarkiverse.raftconfig.raft.FoundingMessage;
@@ -165,9 +166,9 @@ class InterruptTest {
         Running(Path path) throws Exception {
             store = new WatchedStore(MapDbRaftStore.open(path, null, () -> A, threads.executors().files()));
             var settings = TestSettings.of(PATIENT, new TreeMap<>(), 10, 16 << 20, 1024, 10_000, 600_000);
-            raft = RaftNode.start(settings,
+            raft = MemberFleet.start(settings,
                     new RaftNode.Ports(loop, threads.executors(), store, new Nobody(), new WorkTimeMetrics()),
-                    new SplittableRandom(1));
+                    new SplittableRandom(1)).node();
             raft.caughtUp().toCompletableFuture().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         }
 

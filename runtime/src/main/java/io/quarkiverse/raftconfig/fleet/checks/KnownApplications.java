@@ -1,0 +1,56 @@
+package io.quarkiverse.raftconfig.fleet.checks;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildConstraints;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+
+/**
+ * What the checks of a write can learn about the applications on other nodes. Only a member knows them, as
+ * {@link RunningApplications}. Thread-safe.
+ */
+public interface KnownApplications {
+    /** A follower knows no other application. The member that gets its writes asks them. */
+    KnownApplications NONE = new KnownApplications() {
+    };
+
+    /**
+     * Asks one running instance of each build that may read a name of a write whether it can use the new values.
+     *
+     * @param checkRequest only called if there may be such a build
+     * @param isForFollower whether a follower writes: then the application on this node is asked too, and violations show only
+     *        which application rejects the value
+     * @return completes within {@code timeoutMillis}; never fails
+     */
+    default CompletionStage<CombinedCheckResults> check(Supplier<CheckRequest> checkRequest, boolean isForFollower,
+            boolean isDryRun, long timeoutMillis) {
+        return CompletableFuture.completedFuture(CombinedCheckResults.NOT_ASKED);
+    }
+
+    /** By build, what its running instances have announced. */
+    default SortedMap<ApplicationBuild, BuildConstraints> buildConstraints() {
+        return Collections.emptySortedMap();
+    }
+
+    /** False if all instances of {@code build} have announced that they neither declare nor have read {@code name}. */
+    default boolean mayUse(ApplicationBuild build, String name) {
+        BuildConstraints announced = buildConstraints().get(build);
+        return announced == null || announced.used().mayInclude(name);
+    }
+
+    /** Whether another application, or another version of this one, is known to run. */
+    default boolean hasOtherBuilds() {
+        return false;
+    }
+
+    /** Whether an application with another name than the one on this node is known to have {@code profile}. */
+    default boolean isProfileOfAnother(String profile) {
+        return false;
+    }
+}

@@ -1,0 +1,78 @@
+package io.quarkiverse.raftconfig.fleet.checks.model;
+
+import java.util.Comparator;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One start of one instance of an application. It has no exception message, because that may contain a secret.
+ *
+ * @param id random
+ * @param revision of the stored values with which it began
+ * @param beganAtMillis since 1970, by the clock of the instance
+ * @param link the number of the connection over which a follower has reported it. Each new connection has a higher one
+ * @param inputs null unless the instance itself has reported a failure, and no node of an earlier version has passed that on
+ */
+public record InstanceStart(long id, ApplicationBuild build, String node, long revision, long beganAtMillis, long link,
+        Outcome outcome, @Nullable StartInputs inputs) {
+
+    /** The earliest first. The revision counts most, because a start with older values says nothing about newer ones. */
+    public static final Comparator<InstanceStart> ORDER = Comparator.comparingLong(InstanceStart::revision)
+            .thenComparingLong(InstanceStart::beganAtMillis).thenComparingLong(InstanceStart::id);
+
+    /** {@link #OPEN} and {@link #LOST} are provisional. An instance reports at most one of the other outcomes. */
+    public enum Outcome {
+        /** The instance is starting, or has not run long enough yet. */
+        OPEN,
+        /** Its connection has ended while the outcome was open. It was killed, unless it connects again. */
+        LOST,
+        /** It was stopped on purpose while the outcome was open. */
+        STOPPED,
+        /** The application did not start. */
+        FAILED,
+        /** The application has started, and has ended by itself soon after. */
+        EXITED,
+        /** The application has run for a while, or is a command that has succeeded. */
+        GOOD;
+
+        public boolean isFinal() {
+            return this != OPEN && this != LOST;
+        }
+    }
+
+    public InstanceStart(long id, ApplicationBuild build, String node, long revision, long beganAtMillis, long link,
+            Outcome outcome) {
+        this(id, build, node, revision, beganAtMillis, link, outcome, null);
+    }
+
+    public InstanceStart with(Outcome next) {
+        return new InstanceStart(id, build, node, revision, beganAtMillis, link, next, inputs);
+    }
+
+    public InstanceStart withInputs(@Nullable StartInputs found) {
+        return new InstanceStart(id, build, node, revision, beganAtMillis, link, outcome, found);
+    }
+
+    /**
+     * The report that the application was retired after this start. It is a good start without a node, so it ends the earlier
+     * failures on members of an earlier version too.
+     */
+    public InstanceStart retirement(long atRevision) {
+        return new InstanceStart(id, build, "", Math.max(revision, atRevision), beganAtMillis + 1, 0, Outcome.GOOD);
+    }
+
+    public boolean isRetirement() {
+        return outcome == Outcome.GOOD && node.isEmpty();
+    }
+
+    public InstanceStart withLink(long nextLink) {
+        return new InstanceStart(id, build, node, revision, beganAtMillis, nextLink, outcome, inputs);
+    }
+
+    /** Whether this report is newer than {@code known}, which is about the same start. Reports may arrive in any order. */
+    public boolean replaces(InstanceStart known) {
+        boolean linkDecides = !outcome.isFinal() && !known.outcome.isFinal() && link != known.link;
+        boolean addsInputs = outcome == known.outcome && inputs != null && known.inputs == null;
+        return linkDecides ? link > known.link : outcome.compareTo(known.outcome) > 0 || addsInputs;
+    }
+}

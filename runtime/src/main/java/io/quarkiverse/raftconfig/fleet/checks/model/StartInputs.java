@@ -1,0 +1,39 @@
+package io.quarkiverse.raftconfig.fleet.checks.model;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What an instance knows about the properties of its failed start. It has names only, no values.
+ *
+ * @param fromRevision the first revision that {@code changed} covers
+ * @param changed the stored names that the instance uses, among those that were changed from that revision on
+ * @param missing required properties that had no value, without profiles
+ */
+public record StartInputs(long fromRevision, List<String> changed, List<String> missing) {
+
+    /** For each list. Members keep the reports of many starts in memory. */
+    public static final int CHARACTERS_MAX = 4_096;
+
+    public StartInputs {
+        changed = List.copyOf(changed);
+        missing = List.copyOf(missing);
+    }
+
+    /** Whether both lists are within {@link #CHARACTERS_MAX}. */
+    boolean isWithinLimit() {
+        return Stream.of(changed, missing).allMatch(names -> fitting(names).size() == names.size());
+    }
+
+    /** As many of the first names as one list may have. */
+    public static List<String> fitting(List<String> names) {
+        int characters = 0;
+        for (int count = 0; count < names.size(); count++) {
+            characters += names.get(count).length() + 1;
+            if (characters > CHARACTERS_MAX) {
+                return names.subList(0, count);
+            }
+        }
+        return names;
+    }
+}

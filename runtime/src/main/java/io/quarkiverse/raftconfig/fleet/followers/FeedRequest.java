@@ -1,0 +1,58 @@
+package io.quarkiverse.raftconfig.fleet.followers;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildConstraints;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.raft.Bytes;
+import io.quarkiverse.raftconfig.raft.ClusterId;
+
+/** A request from a follower to the members, or, for {@link Check}, from a member to a follower. Each is safe to repeat. */
+public sealed interface FeedRequest {
+    /**
+     * @param cluster of the state in which the write began. Its session belongs to this cluster: a member of another one can't
+     *        recognize a copy, so it answers that the outcome is unknown
+     * @param command an encoded {@code Command}, in a session or with an idempotency key
+     * @param isCopy whether it was sent before: then it may have been made, even if this member rejects it
+     */
+    record Write(ClusterId cluster, Bytes command, boolean isCopy) implements FeedRequest {
+
+        /** Follows each name in front of the author: the application of a holder, and the node-id of a follower. */
+        public static final char NAME_END = '/';
+
+        public Write(ClusterId cluster, Bytes command) {
+            this(cluster, command, false);
+        }
+    }
+
+    /**
+     * Which revision does a linearizable read need?
+     *
+     * @param command what a dry run would write, as in {@link Write}: the request fails if members would reject it. Null for
+     *        any other read. A member of an earlier version ignores it
+     */
+    record Read(@Nullable Bytes command) implements FeedRequest {
+    }
+
+    /**
+     * What does this build say about values, or about its schema? Only asked if it was announced by {@link FeedFrame.Builds},
+     * so earlier versions never get this request.
+     *
+     * @param values as {@link CheckRequest#values}
+     * @param checkRequest null if a node of an earlier version has sent the request or passed it on
+     */
+    record Check(ApplicationBuild build, Bytes values, @Nullable CheckRequest checkRequest) implements FeedRequest {
+    }
+
+    /**
+     * Answered when all followers that are connected now use this revision, or shortly before the timeout. A source passes it
+     * down to those that have announced {@link BuildConstraints}: earlier versions would not answer.
+     */
+    record Await(long revision) implements FeedRequest {
+        /** How long to wait, so that the answer arrives within {@code timeoutMillis}. */
+        public static long shorter(long timeoutMillis) {
+            return timeoutMillis - timeoutMillis / 10;
+        }
+    }
+}

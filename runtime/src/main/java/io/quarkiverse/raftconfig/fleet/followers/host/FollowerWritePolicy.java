@@ -1,0 +1,35 @@
+package io.quarkiverse.raftconfig.fleet.followers.host;
+
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.properties.command.Command;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+
+/** Decides on a member whether a write of a follower is allowed. */
+public interface FollowerWritePolicy {
+    enum Purpose {
+        WRITE,
+        /** The follower has sent this write before, so it may be applied already. */
+        COPY,
+        DRY_RUN
+    }
+
+    /**
+     * @param command to be proposed for the follower
+     * @param checkResults of the applications that were asked about it
+     */
+    record Accepted(Command command, CombinedCheckResults checkResults) {
+    }
+
+    /**
+     * Called on the loop of the followers' port.
+     *
+     * @param follower its name; null if it has none
+     * @param command as the follower has sent it
+     * @return fails with a {@link RejectedWrite} if the follower may not write this
+     */
+    CompletionStage<Accepted> accepted(@Nullable String follower, byte[] command, Purpose purpose, long timeoutMillis);
+}

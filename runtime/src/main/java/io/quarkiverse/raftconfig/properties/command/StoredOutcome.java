@@ -1,0 +1,129 @@
+package io.quarkiverse.raftconfig.properties.command;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+
+/**
+ * The compact form in which the state remembers an {@link Outcome} for retries. It has no names and values, because a retry of
+ * the command contains these.
+ */
+public sealed interface StoredOutcome {
+    /**
+     * The most changes of a command whose single results are remembered: many outcomes are kept, and an import may have ten
+     * thousand changes. Part of the format.
+     */
+    int TRACES_MAX = 128;
+
+    /**
+     * Of a transaction that was applied.
+     *
+     * @param succeeded whether its compares held
+     * @param revision of the state after it
+     * @param traces one for each change; none if there were more than {@link #TRACES_MAX}
+     */
+    record Done(boolean succeeded, long revision, List<Trace> traces) implements StoredOutcome {
+        public Done {
+            traces = List.copyOf(traces);
+        }
+    }
+
+    /**
+     * Of a command with an expectation that did not hold.
+     *
+     * @param succeeded whether its compares held
+     * @param mismatched the position of the change with that expectation; the number of changes if it was about the whole state
+     * @param currentRevision of the property of that change, or of the whole state
+     */
+    record Mismatched(boolean succeeded, int mismatched, long currentRevision) implements StoredOutcome {
+    }
+
+    /** Of a rollback that was applied. */
+    record RolledBack(long revision, boolean changed) implements StoredOutcome {
+    }
+
+    /** Of a rollback whose revision was no longer in the history. */
+    record Compacted(long oldestRevision) implements StoredOutcome {
+    }
+
+    /** The result of one change, without the value. The version is 0 if the property does not exist any more. */
+    record Trace(boolean existed, long createdRevision, long version) {
+        static Trace of(Outcome.Result result) {
+            Property property = result.property();
+            return property == null ? new Trace(result.existed(), 0, 0)
+                    : new Trace(result.existed(), property.createdRevision(), property.version());
+        }
+    }
+
+    /** Part of the format. */
+    static StoredOutcome of(StampedCommand command, boolean succeeded, Outcome outcome) {
+        if (outcome instanceof Outcome.Applied applied) {
+            boolean tooMany = applied.results().size() > TRACES_MAX;
+            return new Done(succeeded, applied.revision(),
+                    tooMany ? List.of() : applied.results().stream().map(Trace::of).toList());
+        } else if (outcome instanceof Outcome.Mismatch mismatch) {
+            List<Change> changes = changes(command, succeeded);
+            int mismatched = 0;
+            while (mismatched < changes.size() && !changes.get(mismatched).name().equals(mismatch.name())) {
+                mismatched++;
+            }
+            return new Mismatched(succeeded, mismatched, mismatch.currentRevision());
+        } else if (outcome instanceof Outcome.RolledBack done) {
+            return new RolledBack(done.revision(), done.changed());
+        } else if (outcome instanceof Outcome.Compacted compacted) {
+            return new Compacted(compacted.oldestRevision());
+        }
+        throw new AssertionError("not an outcome to remember: " + outcome);
+    }
+
+    /**
+     * Whether {@code command} has the names and values that are missing here. A retry always has them. Without a fingerprint,
+     * this is the only check that it is one.
+     */
+    default boolean fits(StampedCommand command) {
+        if (this instanceof Done done) {
+            return command instanceof Transaction transaction
+                    && (done.traces.isEmpty() || transaction.changes(done.succeeded).size() == done.traces.size());
+        } else if (this instanceof Mismatched not) {
+            return not.mismatched <= changes(command, not.succeeded).size();
+        }
+        return command instanceof Rollback;
+    }
+
+    /** The outcome again, for a retry of the command. */
+    default Outcome outcome(StampedCommand repetition, long atMillis) {
+        if (this instanceof Done done) {
+            return done(done, (Transaction) repetition, atMillis);
+        } else if (this instanceof RolledBack done) {
+            return new Outcome.RolledBack(done.revision, done.changed, true);
+        } else if (this instanceof Compacted compacted) {
+            return new Outcome.Compacted(compacted.oldestRevision);
+        } else if (this instanceof Mismatched not) {
+            List<Change> changes = changes(repetition, not.succeeded);
+            String name = not.mismatched == changes.size() ? Outcome.WHOLE_STATE : changes.get(not.mismatched).name();
+            return new Outcome.Mismatch(name, not.currentRevision);
+        }
+        throw new AssertionError("unhandled memory: " + this);
+    }
+
+    /** Empty for a rollback: it has only an expectation of the whole state. */
+    private static List<Change> changes(StampedCommand command, boolean succeeded) {
+        return command instanceof Transaction transaction ? transaction.changes(succeeded) : List.of();
+    }
+
+    private static Outcome done(Done done, Transaction repetition, long atMillis) {
+        List<Outcome.Result> results = new ArrayList<>();
+        for (int i = 0; i < done.traces.size(); i++) {
+            Change change = repetition.changes(done.succeeded).get(i);
+            Trace trace = done.traces.get(i);
+            Property property = change.value() == null ? null
+                    : new Property(change.name(), change.value(), done.revision, trace.createdRevision, trace.version,
+                            repetition.by(), Instant.ofEpochMilli(atMillis), repetition.comment());
+            results.add(new Outcome.Result(change.name(), property, trace.existed));
+        }
+        return new Outcome.Applied(done.revision, done.succeeded, results, true);
+    }
+}

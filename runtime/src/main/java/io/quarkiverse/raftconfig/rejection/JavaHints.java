@@ -1,0 +1,27 @@
+package io.quarkiverse.raftconfig.rejection;
+
+import java.util.Locale;
+
+import org.jspecify.annotations.Nullable;
+
+/** The ways out that the exceptions of the Java API name. */
+final class JavaHints {
+    private JavaHints() {
+    }
+
+    /** Null if the message says all. */
+    static @Nullable String of(CodedReason reason) {
+        return switch (reason.knownCode()) {
+            case NAME_RESERVED -> "To plan its change, use WriteOptions.withAt or withUntil";
+            case TRIAL_UNJUDGED -> "To write the values anyway, use WriteOptions.acceptingUnjudged";
+            case TRIAL_OBJECTED -> reason.arguments().containsKey("objections")
+                    ? "If that is intended, add the objection with ConfigStore.accepting("
+                            + reason.arguments().get("objections").toUpperCase(Locale.ROOT).replace(",", ", ") + ")"
+                    : null;
+            case UNKNOWN_NAME, UNCONFIRMED_SETTING, UNCHECKED, SECRET_WITHHELD, SECRET_UNCOVERED, SECRET_UNREADABLE,
+                    SECRET_READER_SILENT ->
+                "The Java API can't skip this check, but the HTTP API of a member can";
+            default -> null;
+        };
+    }
+}

@@ -1,0 +1,134 @@
+package io.quarkiverse.raftconfig.runtime.checks;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
+import io.quarkiverse.raftconfig.properties.name.StorableSettings;
+import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
+import io.quarkiverse.raftconfig.properties.state.RecordKind;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
+import io.quarkiverse.raftconfig.runtime.schema.NextStartSimulator;
+import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.usage.PropertyUsageAnalyzer;
+import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
+
+/**
+ * Checks whether the application on this node can use a value: by its declarations, its reads and its next start.
+ *
+ * @param isProfileOfAnother for a profile that is not active here, whether it stands for another application
+ */
+public record LocalValueChecks(Schema schema, PropertyUsageAnalyzer usageAnalyzer, DeclaredValueValidator values,
+        NextStartSimulator nextStart,
+        Predicate<String> isProfileOfAnother, boolean storesSettingsOfOthers) implements ApplicationChecks {
+    @Override
+    public boolean isOfAnotherApplication(String name) {
+        String profile = possibleApplication(name);
+        return profile != null && isProfileOfAnother.test(profile);
+    }
+
+    /** The profile of {@code name} if it can stand for another application; otherwise null. */
+    private @Nullable String possibleApplication(String name) {
+        String profile = ParsedName.of(name).profile();
+        return profile != null && usageAnalyzer.isOfInactiveProfile(name) && PropertyName.canNameApplication(profile) ? profile
+                : null;
+    }
+
+    @Override
+    public List<CodedReason> problems(String name, String value) {
+        return isOfAnotherApplication(name) ? List.of() : values.problems(name, value);
+    }
+
+    @Override
+    public List<CodedReason> problemsWhereDeclared(String name, String value) {
+        // The store has accepted it before, perhaps for an application that is down now.
+        return possibleApplication(name) != null ? List.of() : values.problemsWhereDeclared(name, value);
+    }
+
+    @Override
+    public List<CodedReason> likelyMistakes(String name, String value) {
+        if (isOfAnotherApplication(name)) {
+            return List.of();
+        }
+        Set<CodedReason> problems = new LinkedHashSet<>(values.problemsOfBooleans(name, value));
+        nextStart.propertiesTaking(name, value).forEach(it -> problems.addAll(values.problemsOfBooleans(it, value)));
+        return List.copyOf(problems);
+    }
+
+    @Override
+    public @Nullable CodedReason problemOfFlag(String value) {
+        return values.problemOfFlag(value);
+    }
+
+    @Override
+    public @Nullable CodedReason whyProtected(String name) {
+        if (!SecuritySettings.mayBeOpened(name)) {
+            return null;
+        } else if (schema.isFixed(name)) {
+            return ReasonCode.FIXED_BY_BUILD.of();
+        } else if (schema.isOpened(name)) {
+            return usageAnalyzer.canBeStored(name) ? ReasonCode.NEEDS_APPLICATION.of() : null;
+        } else if (!schema.declarationsOf(name).isEmpty()) {
+            return null;
+        }
+        String nearest = usageAnalyzer.nearest(name);
+        if (nearest != null) {
+            return ReasonCode.MISSPELLED_SETTING.of(nearest);
+        }
+        return schema.declaresSettings() && StorableSettings.haveFormOf(name)
+                ? ReasonCode.NO_SUCH_COMPONENT.of()
+                : null;
+    }
+
+    @Override
+    public String elementAround(String name) {
+        return schema.elementAround(name);
+    }
+
+    @Override
+    public boolean mayPreventNextStart(Change change) {
+        return !isOfAnotherApplication(change.name()) && nextStart.mayDependOn(change);
+    }
+
+    @Override
+    public List<CodedViolation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
+        return nextStart.problems(changes.stream().filter(it -> !isOfAnotherApplication(it.name())).toList(), before);
+    }
+
+    @Override
+    public @Nullable String whyUnused(String name) {
+        if (usageAnalyzer.isUseUnknown(name)) {
+            String similar = usageAnalyzer.nearest(name);
+            return "can't be checked: this instance has read more names than it records, and this one is not among them. "
+                    + (similar == null ? "Import through another instance"
+                            : "Did you mean " + similar + "?");
+        } else if (usageAnalyzer.effect(name) != ChangeEffect.UNUSED) {
+            return null;
+        }
+        SortedSet<String> early = usageAnalyzer.ignoredBy(name);
+        if (!early.isEmpty()) {
+            return "is only injected into " + early.first() + ", which is created before stored values are available. "
+                    + "Inject a Supplier there, or remove the property";
+        }
+        String nearest = usageAnalyzer.nearest(name);
+        return "is not used by this application. "
+                + (nearest == null ? "Correct or remove it" : "Did you mean " + nearest + "?");
+    }
+
+    @Override
+    public boolean needsRestart(String name) {
+        return !isOfAnotherApplication(RecordKind.propertyOf(name)) && usageAnalyzer.needsRestart(name);
+    }
+}

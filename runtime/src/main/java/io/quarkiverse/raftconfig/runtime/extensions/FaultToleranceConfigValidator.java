@@ -1,0 +1,75 @@
+package io.quarkiverse.raftconfig.runtime.extensions;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame.Step;
+import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
+import io.quarkus.smallrye.faulttolerance.runtime.QuarkusFaultToleranceOperationProvider;
+import io.smallrye.faulttolerance.config.FaultToleranceMethods;
+import io.smallrye.faulttolerance.config.FaultToleranceOperation;
+import io.smallrye.faulttolerance.core.util.Durations;
+
+/** Validates the settings of each guarded method before a write, by letting SmallRye Fault Tolerance read them again. */
+public class FaultToleranceConfigValidator implements ExtensionConfigValidator {
+
+    /** The attributes whose values are classes, by the names of MicroProfile, of SmallRye and of Quarkus. */
+    private static final Predicate<String> CLASSES = Pattern.compile("(?i).*\\b((retry|abort|fail|skip|apply)-?on"
+            + "|(fallback|custom-?backoff|before-?retry)[/.]value|retry-?when[/.](result|exception))").asMatchPredicate();
+
+    private final QuarkusFaultToleranceOperationProvider operations;
+
+    FaultToleranceConfigValidator(QuarkusFaultToleranceOperationProvider operations) {
+        this.operations = operations;
+    }
+
+    @Override
+    public List<Step> steps() {
+        return operations.getOperationCache().values().stream().map(FaultToleranceConfigValidator::step).toList();
+    }
+
+    private static Step step(FaultToleranceOperation started) {
+        Class<?> bean = started.getBeanClass();
+        Method method = method(started);
+        return new Step("Fault Tolerance for " + bean.getName() + "#" + method.getName(),
+                "a value that the attribute of the annotation allows, also together with the others. A time is a whole number, "
+                        + "and has its unit in another attribute",
+                () -> {
+                    FaultToleranceOperation operation = new FaultToleranceOperation(FaultToleranceMethods.create(bean, method));
+                    // It reads some attributes only at the first call.
+                    operation.materialize();
+                    operation.validate();
+                    convertTimes(operation);
+                }, CLASSES);
+    }
+
+    /** It does that at the first call, and does not support every unit. */
+    private static void convertTimes(FaultToleranceOperation operation) {
+        if (operation.hasTimeout()) {
+            Durations.timeInMillis(operation.getTimeout().value(), operation.getTimeout().unit());
+        }
+        if (operation.hasRetry()) {
+            var retry = operation.getRetry();
+            Durations.timeInMillis(retry.delay(), retry.delayUnit());
+            Durations.timeInMillis(retry.jitter(), retry.jitterDelayUnit());
+            Durations.timeInMillis(retry.maxDuration(), retry.durationUnit());
+        }
+        if (operation.hasCircuitBreaker()) {
+            Durations.timeInMillis(operation.getCircuitBreaker().delay(), operation.getCircuitBreaker().delayUnit());
+        }
+        if (operation.hasRateLimit()) {
+            Durations.timeInMillis(operation.getRateLimit().window(), operation.getRateLimit().windowUnit());
+            Durations.timeInMillis(operation.getRateLimit().minSpacing(), operation.getRateLimit().minSpacingUnit());
+        }
+    }
+
+    private static Method method(FaultToleranceOperation operation) {
+        try {
+            return operation.getMethodDescriptor().reflect();
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException("the application has started with " + operation, e);
+        }
+    }
+}

@@ -1,0 +1,219 @@
+package io.quarkiverse.raftconfig.writes.call;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.quarkiverse.raftconfig.LimitExceeded;
+import io.quarkiverse.raftconfig.NoLeader;
+import io.quarkiverse.raftconfig.OutcomeUnknown;
+import io.quarkiverse.raftconfig.ReadOptions;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
+import io.quarkiverse.raftconfig.cluster.ports.PeerRequest;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
+import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
+import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
+import io.quarkiverse.raftconfig.properties.command.Command;
+import io.quarkiverse.raftconfig.properties.command.Outcome;
+import io.quarkiverse.raftconfig.properties.command.StampedCommand;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+
+/**
+ * Sends reads and writes through the node of this process, and retries them where that is safe. Stages complete on any thread,
+ * and fail with a {@link RejectedWrite}, or with an exception of the Java API such as {@link NoLeader}.
+ */
+public final class RetryingNodeClient {
+    private static final long RETRY_MILLIS = 50;
+
+    private final Fleet fleet;
+    private final Node node;
+    private final CallingThread thread;
+    private final ClientSessions sessions;
+    private final OnHungDisk onHungDisk;
+
+    public RetryingNodeClient(Fleet fleet, CallingThread thread) {
+        this(fleet, thread, new ClientSessions(), OnHungDisk.WAIT);
+    }
+
+    private RetryingNodeClient(Fleet fleet, CallingThread thread, ClientSessions sessions, OnHungDisk onHungDisk) {
+        this.fleet = fleet;
+        this.node = fleet.node();
+        this.thread = thread;
+        this.sessions = sessions;
+        this.onHungDisk = onHungDisk;
+    }
+
+    /** The same client, with this choice in each {@link #deadline}. */
+    public RetryingNodeClient with(OnHungDisk choice) {
+        return new RetryingNodeClient(fleet, thread, sessions, choice);
+    }
+
+    public Node node() {
+        return node;
+    }
+
+    public Fleet fleet() {
+        return fleet;
+    }
+
+    public CallingThread thread() {
+        return thread;
+    }
+
+    public Deadline deadline(Duration timeout) {
+        return Deadline.after(node.limits().request(timeout), node.clock()).with(onHungDisk);
+    }
+
+    public CompletableFuture<PublishedState> reading(ReadOptions options) {
+        return reading(options, deadline(options.timeout()));
+    }
+
+    /** @param deadline in place of the timeout in {@code options} */
+    public CompletableFuture<PublishedState> reading(ReadOptions options, Deadline deadline) {
+        CompletionStage<PublishedState> fresh = options.linearizable()
+                ? node.readLinearizable(deadline.leftMillis(), deadline.onHungDisk())
+                : CompletableFuture.completedFuture(node.state());
+        return withApiFailure(
+                fresh.thenCompose(state -> state.revision() >= options.minRevision() ? CompletableFuture.completedFuture(state)
+                        : node.awaitRevision(options.minRevision(), deadline.leftMillis(), deadline.onHungDisk())));
+    }
+
+    /** A linearizable read. On a follower, a member also checks {@code write}: see {@link FollowerNode#readForDryRun}. */
+    public CompletableFuture<PublishedState> readingForDryRun(StampedCommand write, Deadline deadline,
+            Consumer<CombinedCheckResults> checkResults) {
+        return withApiFailure(node instanceof FollowerNode follower
+                ? follower.readForDryRun(write, deadline.leftMillis(), checkResults)
+                : node.readLinearizable(deadline.leftMillis(), deadline.onHungDisk()));
+    }
+
+    /**
+     * Asks other applications whether they can use the new values of a write that has passed all other checks. The next stage
+     * runs on a thread that may block.
+     *
+     * @param isForFollower whether a follower has sent the write to this member
+     * @return fails with a {@link RejectedWrite} if one of them rejects the write
+     */
+    public CompletableFuture<CombinedCheckResults> askingOthers(Supplier<CheckRequest> checkRequest, boolean isForFollower,
+            boolean isDryRun, Deadline deadline) {
+        CompletableFuture<CombinedCheckResults> answer = fleet.knownApplications()
+                .check(checkRequest, isForFollower, isDryRun, deadline.leftMillis()).toCompletableFuture();
+        return (answer.isDone() ? answer : answer.thenApplyAsync(Function.identity(), thread.others()))
+                .thenApply(checkResults -> {
+                    if (!checkResults.violations().isEmpty()) {
+                        throw RejectedWrite.refused(checkResults.violations());
+                    }
+                    return checkResults;
+                });
+    }
+
+    /**
+     * Sends {@code command} to the leader, and returns any outcome. If no time is left, sends nothing and fails with
+     * {@link NoLeader}.
+     *
+     * @param checkResults on a follower, gets those of the applications that the member has asked
+     */
+    public CompletableFuture<Outcome> proposing(Command command, Deadline deadline,
+            Consumer<CombinedCheckResults> checkResults) {
+        if (deadline.isOver()) {
+            return CompletableFuture.failedFuture(new NoLeader("the timeout expired before the write was sent to a leader"));
+        }
+        return withApiFailure(node instanceof FollowerNode follower
+                ? follower.propose(command, deadline.leftMillis(), checkResults)
+                : node.propose(command, deadline.leftMillis(), deadline.onHungDisk()));
+    }
+
+    /**
+     * As {@link #proposing}, but the write is applied at most once, even if the leader fails and the node sends it again. A
+     * write with an idempotency key needs no session for that.
+     */
+    public CompletableFuture<Outcome> proposingOnce(StampedCommand write, Deadline deadline,
+            Consumer<CombinedCheckResults> checkResults) {
+        if (write.idempotencyKey() != null) {
+            return proposing(write, deadline, checkResults);
+        }
+        Executor others = thread.others();
+        ClientSessions.Session session = sessions.take();
+        return proposing(session.next(write, node.state().lastApplied()), deadline, checkResults)
+                .whenComplete((outcome, failure) -> sessions.giveBack(session))
+                .thenCompose(outcome -> {
+                    // The write was not applied, because this node was too far behind for its new session: try again. Not on
+                    // the loop, where a write has no span.
+                    return outcome instanceof Outcome.Forgotten
+                            ? CompletableFuture.completedFuture(write)
+                                    .thenComposeAsync(again -> proposingOnce(again, deadline, checkResults), others)
+                            : CompletableFuture.completedFuture(outcome);
+                });
+    }
+
+    /**
+     * Raises the feature level to {@code level} if necessary.
+     *
+     * @return empty if all members can read it; otherwise the reason why not
+     */
+    public CompletableFuture<String> raisingFeatureLevel(int level, Deadline deadline) {
+        if (node.status().reads(level)) {
+            return CompletableFuture.completedFuture("");
+        }
+        if (!(node instanceof MemberNode member)) {
+            return CompletableFuture.completedFuture(
+                    "this node is a follower, which can't raise the feature level. Send the write to a member");
+        }
+        long leftMillis = deadline.leftMillis();
+        return member.askLeader(new PeerRequest.RaiseFeatureLevel(leftMillis, level), deadline.onHungDisk())
+                .toCompletableFuture()
+                .thenApply(done -> "")
+                .exceptionallyCompose(failure -> {
+                    Throwable cause = RequestFailedException.unwrapped(failure);
+                    RequestFailure kind = cause instanceof RequestFailedException failed ? failed.kind() : null;
+                    if (kind == RequestFailure.CONFLICT) {
+                        return CompletableFuture.completedFuture("the feature level of the cluster can't be raised to "
+                                + level + ", which this needs (" + cause.getMessage() + ")");
+                    } else if (kind == RequestFailure.CHANGE_IN_PROGRESS && leftMillis > RETRY_MILLIS) {
+                        // Another node is raising it.
+                        return afterPause().thenCompose(passed -> raisingFeatureLevel(level, deadline));
+                    }
+                    return CompletableFuture.failedFuture(apiException(cause));
+                });
+    }
+
+    /** Completes when it is worth trying again. */
+    public CompletableFuture<Void> afterPause() {
+        return CompletableFuture.runAsync(() -> {
+        }, CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS, node.workers()));
+    }
+
+    /** The same result; a failure becomes an exception of the API. */
+    private static <T> CompletableFuture<T> withApiFailure(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().exceptionally(failure -> {
+            throw apiException(failure);
+        });
+    }
+
+    public static RuntimeException apiException(Throwable failure) {
+        Throwable cause = RequestFailedException.unwrapped(failure);
+        if (cause instanceof RequestFailedException failed) {
+            String reason = String.valueOf(failed.getMessage());
+            return switch (failed.kind()) {
+                case NO_LEADER -> new NoLeader(reason);
+                case OUTCOME_UNKNOWN -> new OutcomeUnknown(reason);
+                case STORE_FULL -> new LimitExceeded(LimitExceeded.Kind.STORE_FULL, reason);
+                case TOO_MANY_REQUESTS -> new LimitExceeded(LimitExceeded.Kind.TOO_MANY_REQUESTS, reason);
+                // Only changes of the members fail with these.
+                case MEMBERSHIP_MISMATCH, CHANGE_IN_PROGRESS, CONFLICT -> failed;
+            };
+        }
+        return cause instanceof RuntimeException unexpected ? unexpected : new CompletionException(cause);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quarkiverse.raftconfig.runtime.usage;
+
+import org.jspecify.annotations.NullMarked;

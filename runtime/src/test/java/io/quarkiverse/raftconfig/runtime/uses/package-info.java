@@ -1,4 +1,0 @@
-@NullMarked
-package io.quarkiverse.raftconfig.runtime.uses;
-
-import org.jspecify.annotations.NullMarked;
