@@ -17,9 +17,8 @@ import io.quarkiverse.raftconfig.it.cluster.Percentiles;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 
 /**
- * The longest time between two acknowledged writes while each fsync of the leader takes 700 ms. The client writes through the
- * two
- * other members, and repeats nothing. A preloaded library delays the calls, so this needs Linux and a C compiler.
+ * The longest time between two acknowledged writes while each fsync of the leader takes 700 ms. The client writes through
+ * the two other members, and repeats nothing. A preloaded library delays the calls, so this needs Linux and a C compiler.
  */
 final class SlowLeader {
     private static final int FSYNC_MILLIS = 700;
@@ -29,6 +28,8 @@ final class SlowLeader {
     private static final Duration WARM_UP = Duration.ofSeconds(20);
     /** Longer than it takes to notice the disk, and to elect another leader after a timeout. */
     private static final Duration WINDOW = Duration.ofSeconds(5);
+    /** The member rejects writes until its last slow commit has ended. */
+    private static final Duration RECOVERY = Duration.ofSeconds(2);
 
     private final Cluster cluster;
     private final Path directory;
@@ -54,18 +55,21 @@ final class SlowLeader {
                 PacedWrites writes = PacedWrites.start(PER_SECOND, Subject.CONNECTIONS,
                         (writer, name, value) -> write(load, writer, name, value))) {
             Load.pause(WARM_UP);
+            // JVMs that have just started may reject writes at this rate.
+            long failedInWarmUp = writes.failed();
             for (int round = 0; round < rounds; round++) {
                 slow = subject.leader();
                 undisturbed.add(longestGap(writes));
                 Path slowSwitch = Files.createFile(switchOf(cluster.replicas().get(slow)));
                 disturbed.add(longestGap(writes));
                 Files.delete(slowSwitch);
+                Load.pause(RECOVERY);
                 handOvers += subject.leader() == slow ? 0 : 1;
             }
             out.println("longest gap, nothing happens:    " + new Percentiles(undisturbed));
             out.println("longest gap, the leader is slow: " + new Percentiles(disturbed));
             out.printf(Locale.ROOT, "another member led after %d of %d rounds; %d writes failed%n", handOvers, rounds,
-                    writes.failed());
+                    writes.failed() - failedInWarmUp);
         }
     }
 
