@@ -82,6 +82,16 @@ public record TimeLimits(int factor) {
         return 1_500 * factor;
     }
 
+    /** For all instances of an application to answer a roll call, with their readiness. */
+    public int rollCallMillis() {
+        return 4_000 * factor;
+    }
+
+    /** How long an instance that leaves for a restart waits for the next order. Longer than a step with two roll calls. */
+    public int exitOrderMillis() {
+        return 15_000 * factor;
+    }
+
     /** For another member to return its status. */
     public int statusMillis() {
         return 2_000 * factor;

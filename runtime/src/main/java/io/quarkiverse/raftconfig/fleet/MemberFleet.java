@@ -29,6 +29,7 @@ import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrameCodec;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.restarts.RollCalls;
 import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
 import io.quarkiverse.raftconfig.fleet.trials.host.DownstreamNodes;
 import io.quarkiverse.raftconfig.fleet.trials.host.PastTrials;
@@ -46,6 +47,7 @@ public final class MemberFleet implements Fleet, MessageReceiver {
     private final RunningApplications applications;
     private final TrialParticipantHost participant;
     private final DownstreamNodes below;
+    private final RollCalls rollCalls;
     private volatile ConnectedFollowers followers = ConnectedFollowers.NONE;
     private volatile @Nullable QueryableApplication own;
 
@@ -58,6 +60,7 @@ public final class MemberFleet implements Fleet, MessageReceiver {
         this.applications = new RunningApplications(messenger, forChecks, this::followers, loop, settings.ownerCheckMillis());
         NodeIdentity self = node.status().identity();
         this.participant = new TrialParticipantHost(self.nodeId().value(), self.storageId().low(), loop);
+        this.rollCalls = new RollCalls(messenger, applications, () -> own, this::followers, self.nodeId().value());
     }
 
     /** Starts a member with its fleet. {@link RaftNode#open} has the parameters and the exceptions. */
@@ -108,6 +111,8 @@ public final class MemberFleet implements Fleet, MessageReceiver {
             response = followers.await(await.revision(), FeedRequest.Await.shorter(ask.timeoutMillis()));
         } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
             response = applications.answer(check, ask.timeoutMillis());
+        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.RollCall call) {
+            response = rollCalls.ofThisMember(call, ask.timeoutMillis());
         } else {
             return CompletableFuture.failedFuture(new RequestFailedException(RequestFailure.CONFLICT,
                     "this version does not know the question"));
@@ -137,6 +142,10 @@ public final class MemberFleet implements Fleet, MessageReceiver {
     /** The applications on all members and followers. */
     public RunningApplications applications() {
         return applications;
+    }
+
+    public RollCalls rollCalls() {
+        return rollCalls;
     }
 
     @Override

@@ -19,6 +19,9 @@ record DownReasons(HealthDataSource health, NodeStatus status) {
 
     @Nullable
     String notReady() {
+        if (health.isLeaving() && stopping() == null) {
+            return "the instance is about to restart for new values";
+        }
         return switch (health.readiness()) {
             case LEADER -> notCurrent();
             case STATE -> withoutValues();

@@ -14,6 +14,14 @@ public interface HealthDataSource {
     /** Whether the application is shutting down. */
     boolean stopping();
 
+    /** Whether the instance has left the load balancer, because it is about to restart for new values. */
+    boolean isLeaving();
+
+    /** Whether the node is healthy, and has the current values. */
+    default boolean isCurrent() {
+        return new DownReasons(this, status()).notCurrent() == null;
+    }
+
     /** When the node is ready. */
     Readiness readiness();
 

@@ -9,7 +9,7 @@ import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.smallrye.health.api.AsyncHealthCheck;
 import io.smallrye.mutiny.Uni;
 
-/** Up as {@code health.readiness} says. Down while the node is shutting down. */
+/** Up as {@code health.readiness} says. Down while the node is shutting down, or is about to restart. */
 @Readiness
 @ApplicationScoped
 public class RaftConfigReadinessCheck implements AsyncHealthCheck {

@@ -138,6 +138,19 @@ public interface RaftConfigLog extends BasicLogger {
     void featureLevelRaised(String nodeId, int level);
 
     @LogMessage(level = Logger.Level.INFO)
+    @Message(id = 1120, value = "Node %s restarts for revision %d. It is not ready from now on, and stops in %d ms. If the caller "
+            + "does not confirm the stop, the node is ready again.")
+    void leavesForRestart(String node, long revision, long drainMillis);
+
+    @LogMessage(level = Logger.Level.INFO)
+    @Message(id = 1121, value = "Node %s stops with the exit code %d, so that its supervisor starts it with revision %d.")
+    void exitsForRestart(String node, int exitCode, long revision);
+
+    @LogMessage(level = Logger.Level.INFO)
+    @Message(id = 1122, value = "Node %s does not restart now, and is ready again.")
+    void restartCalledOff(String node);
+
+    @LogMessage(level = Logger.Level.INFO)
     @Message(id = 3001, value = "Node %s: connected to peer %s.")
     void peerConnected(String nodeId, String peer);
 

@@ -36,6 +36,7 @@ import io.quarkiverse.raftconfig.rest.applications.ApplicationTokens;
 import io.quarkiverse.raftconfig.rest.applications.DeployedValueViews;
 import io.quarkiverse.raftconfig.rest.applications.EffectiveValueReads;
 import io.quarkiverse.raftconfig.rest.applications.EmbeddedStoreChecks;
+import io.quarkiverse.raftconfig.rest.applications.RestartOperations;
 import io.quarkiverse.raftconfig.rest.applications.SchemaReads;
 import io.quarkiverse.raftconfig.rest.applications.TokenSettings;
 import io.quarkiverse.raftconfig.rest.cluster.ClusterOperations;
@@ -104,6 +105,7 @@ public class ApiResource {
     private final ApplicationReads applications;
     private final ApplicationTokens tokens;
     private final ApplicationRetirement retirement;
+    private final RestartOperations restarts;
     private final WebhookOperations webhooks;
     private final EffectiveValueReads effective;
     private final BackupOperations backups;
@@ -131,6 +133,7 @@ public class ApiResource {
         this.plans = new PlanOperations(writeResponses, client);
         this.retirement = new ApplicationRetirement(fleet, client, writeResponses, tokenSettings);
         this.proposals = new ProposalOperations(writeResponses, client, retirement::requireStopped);
+        this.restarts = new RestartOperations(fleet, build, usageReporter.names());
         this.history = new HistoryReads(client);
         this.applications = new ApplicationReads(fleet, usageReporter.names());
         this.files = new PropertyFiles(writeResponses, client, overrideResolver, usageReporter.usageAnalyzer(),
@@ -425,6 +428,13 @@ public class ApiResource {
     @Access(right = Right.OWN)
     public Uni<Response> retire(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
         return runner.json(callOf(uri, headers, context), call -> retirement.retire(call, application));
+    }
+
+    @POST
+    @Path("restarts")
+    @Access(right = Right.WRITE)
+    public Uni<Response> restart(UriInfo uri, HttpHeaders headers, RoutingContext context, byte @Nullable [] sent) {
+        return runner.json(callOf(uri, headers, context, sent), restarts::step);
     }
 
     @GET

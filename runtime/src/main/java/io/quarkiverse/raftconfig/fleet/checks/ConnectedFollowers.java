@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
 import io.quarkiverse.raftconfig.fleet.followers.TokenAuthority;
 import io.quarkiverse.raftconfig.fleet.followers.serving.FollowerCensus;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.fleet.trials.TrialParticipant;
 
 /**
@@ -62,6 +63,11 @@ public interface ConnectedFollowers extends TrialParticipant.Below {
     /** Asks one instance of a build in {@link #builds}. Never fails. */
     default CompletionStage<FeedResponse> ask(FeedRequest.Check request, long timeoutMillis) {
         return CompletableFuture.completedFuture(QueryableApplication.NOT_CHECKED);
+    }
+
+    /** Asks all instances of an application. Completes at the timeout at the latest, and never fails. */
+    default CompletionStage<List<Instance>> call(FeedRequest.RollCall call, long timeoutMillis) {
+        return CompletableFuture.completedFuture(List.of());
     }
 
     /** Null unless this node has a port for followers, and {@code peer.secret}. */

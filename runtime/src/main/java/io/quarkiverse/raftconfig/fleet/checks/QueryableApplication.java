@@ -13,11 +13,12 @@ import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.fleet.trials.HealthSample;
 import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe.Phase;
 
 /**
- * What other nodes can ask of the application on this node: to check a write, or to try values.
+ * What other nodes can ask of the application on this node: to check a write, to try values, or to restart.
  * {@code runtime.checks.LocalApplication} implements it.
  */
 public interface QueryableApplication {
@@ -76,6 +77,15 @@ public interface QueryableApplication {
      * @return completes on any thread, with the places that have rejected values of that revision
      */
     default CompletableFuture<List<RejectedValues>> catchUpWith(long revision) {
+        return CompletableFuture.completedFuture(List.of());
+    }
+
+    /**
+     * Obeys its orders, and describes this instance. Must not block, and never fails.
+     *
+     * @return empty on a follower with another application
+     */
+    default CompletionStage<List<Instance>> answer(FeedRequest.RollCall call, long timeoutMillis) {
         return CompletableFuture.completedFuture(List.of());
     }
 

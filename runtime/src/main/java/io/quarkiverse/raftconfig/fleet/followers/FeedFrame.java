@@ -49,16 +49,17 @@ public sealed interface FeedFrame {
      *        earlier versions
      * @param readsIntervals whether an {@link Alive} may have an interval; false for earlier versions
      * @param skipsAhead whether the first step should merge all revisions that the follower lacks. Earlier versions ignore it
+     * @param readsRollCalls whether the source may send a {@link FeedRequest.RollCall}; false for earlier versions
      */
     record Resume(ClusterId cluster, @Nullable ResumePoint known, boolean readsCauses, boolean readsIntervals,
-            boolean skipsAhead) implements FeedFrame {
+            boolean skipsAhead, boolean readsRollCalls) implements FeedFrame {
         public Resume(ClusterId cluster, @Nullable ResumePoint known) {
-            this(cluster, known, true, true, false);
+            this(cluster, known, true, true, false, true);
         }
 
         /** As an earlier version sends it. */
         public Resume(ClusterId cluster, @Nullable ResumePoint known, boolean readsCauses) {
-            this(cluster, known, readsCauses, false, false);
+            this(cluster, known, readsCauses, false, false, false);
         }
     }
 
@@ -178,7 +179,7 @@ public sealed interface FeedFrame {
     }
 
     /**
-     * From a follower: a request for the members. From a source: a {@link FeedRequest.Check} or {@link FeedRequest.Await}.
+     * From a follower: a request for the members. From a source: a check, a roll call or a {@link FeedRequest.Await}.
      *
      * @param id unique among the open requests of the connection
      */

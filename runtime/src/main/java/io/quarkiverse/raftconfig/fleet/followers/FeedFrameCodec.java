@@ -23,6 +23,7 @@ import io.quarkiverse.raftconfig.fleet.followers.TrialBranch.Presence;
 import io.quarkiverse.raftconfig.fleet.followers.TrialTally.InstanceResult;
 import io.quarkiverse.raftconfig.fleet.followers.TrialTally.Use;
 import io.quarkiverse.raftconfig.fleet.followers.TrialTally.Vote;
+import io.quarkiverse.raftconfig.fleet.restarts.RestartCodec;
 import io.quarkiverse.raftconfig.properties.state.CommandCodec;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
@@ -59,6 +60,9 @@ public final class FeedFrameCodec {
     private static final int WITH_COMPARISON = 4;
     /** The version of a sign of life with its interval. Earlier versions can't read it, because its leadership is optional. */
     private static final int WITH_INTERVAL = 4;
+    /** The version of a resumption by a follower that answers roll calls. It has no further field. */
+    private static final int WITH_ROLL_CALLS = 4;
+
     /** A node of an earlier version announces so many builds besides its own, and leaves out the others without a sign. */
     private static final int FORMER_BUILDS_MAX = 31;
     private static final long TIMEOUT_MILLIS_MAX = 86_400_000;
@@ -90,7 +94,8 @@ public final class FeedFrameCodec {
                         ApplicationCodec.writeSecretValues(out, it.checkRequest());
                     }
                 }
-            }, (in, version) -> new FeedRequest.Check(ApplicationCodec.build(in), in.bytes(), checkRequest(in, version)));
+            }, (in, version) -> new FeedRequest.Check(ApplicationCodec.build(in), in.bytes(), checkRequest(in, version)))
+            .add(5, FeedRequest.RollCall.class, RestartCodec::write, RestartCodec::rollCall);
 
     private static final Variants<FeedResponse, Integer> REPLIES = new Variants<FeedResponse, Integer>()
             .add(1, FeedResponse.Written.class,
@@ -106,7 +111,8 @@ public final class FeedFrameCodec {
                     (in, version) -> new FeedResponse.Awaited(in.natural(), in.natural(), in.natural(),
                             version < EXTENDED ? List.of() : in.all(20, ApplicationCodec::staleReader)))
             .add(4, FeedResponse.Failed.class, FeedFrameCodec::write, FeedFrameCodec::failed)
-            .add(5, FeedResponse.Checked.class, FeedFrameCodec::write, FeedFrameCodec::checked);
+            .add(5, FeedResponse.Checked.class, FeedFrameCodec::write, FeedFrameCodec::checked)
+            .add(6, FeedResponse.Present.class, RestartCodec::write, RestartCodec::present);
 
     private static final Variants<FeedFrame, Integer> FRAMES = new Variants<FeedFrame, Integer>()
             .add(1, FeedFrame.Follow.class, (out, it) -> {
@@ -127,7 +133,8 @@ public final class FeedFrameCodec {
                 }
             }, (in, version) -> new FeedFrame.Resume(FieldCodec.readClusterId(in),
                     in.optional(from -> new ResumePoint(from.natural(), from.i64(), from.natural())),
-                    version >= EXTENDED && in.flag(), version >= EXTENDED_AGAIN, version >= EXTENDED_AGAIN && in.flag()))
+                    version >= EXTENDED && in.flag(), version >= EXTENDED_AGAIN, version >= EXTENDED_AGAIN && in.flag(),
+                    version >= WITH_ROLL_CALLS))
             .add(3, FeedFrame.Report.class, (out, it) -> out.i64(it.followers()).i64(it.lowestRevision()),
                     in -> new FeedFrame.Report(in.natural(), in.natural()))
             .add(4, FeedFrame.Ask.class,
@@ -205,6 +212,8 @@ public final class FeedFrameCodec {
             return EXTENDED_AGAIN;
         } else if (frame instanceof FeedFrame.Ask ask && (hasSecretValues(ask.request()) || hasCause(ask.request()))) {
             return EXTENDED_AGAIN;
+        } else if (frame instanceof FeedFrame.Resume resume && resume.readsRollCalls()) {
+            return WITH_ROLL_CALLS;
         } else if (frame instanceof FeedFrame.Alive alive && alive.intervalMillis() > 0) {
             return WITH_INTERVAL;
         } else if ((frame instanceof FeedFrame.Alive alive && alive.leadership() != null)

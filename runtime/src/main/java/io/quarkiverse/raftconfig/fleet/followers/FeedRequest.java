@@ -1,14 +1,19 @@
 package io.quarkiverse.raftconfig.fleet.followers;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildConstraints;
 import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.restarts.ExitOrder;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 
-/** A request from a follower to the members, or, for {@link Check}, from a member to a follower. Each is safe to repeat. */
+/**
+ * A request from a follower to the members, or, for {@link Check} and {@link RollCall}, the other way. Each is safe to repeat.
+ */
 public sealed interface FeedRequest {
     /**
      * @param cluster of the state in which the write began. Its session belongs to this cluster: a member of another one can't
@@ -53,6 +58,19 @@ public sealed interface FeedRequest {
         /** How long to wait, so that the answer arrives within {@code timeoutMillis}. */
         public static long shorter(long timeoutMillis) {
             return timeoutMillis - timeoutMillis / 10;
+        }
+    }
+
+    /**
+     * Asks each instance of an application for its state, after it has obeyed its orders. A source sends it only to followers
+     * whose {@link FeedFrame.Resume} allows that, because earlier versions would close the link.
+     *
+     * @param revision that the instances are to use
+     */
+    record RollCall(String application, long revision, List<ExitOrder> orders) implements FeedRequest {
+
+        public RollCall {
+            orders = List.copyOf(orders);
         }
     }
 }

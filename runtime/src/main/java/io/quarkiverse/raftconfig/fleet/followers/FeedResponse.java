@@ -9,6 +9,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.CheckResult;
 import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.fleet.checks.model.SchemaDescription;
 import io.quarkiverse.raftconfig.fleet.checks.model.StaleReader;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.rejection.CodedViolation;
 
@@ -87,6 +88,14 @@ public sealed interface FeedResponse {
         /** For a follower, which does not learn what other applications have. */
         public Awaited withoutPlaces() {
             return new Awaited(followers, behind, lost);
+        }
+    }
+
+    /** The instances on a node and below it that a {@link FeedRequest.RollCall} has asked for. */
+    record Present(List<Instance> instances) implements FeedResponse {
+
+        public Present {
+            instances = List.copyOf(instances);
         }
     }
 

@@ -41,4 +41,9 @@ public interface TrialHealthProbe {
         /** This application uses them. */
         TRYING
     }
+
+    /** Whether it knows no reason to keep requests from the application. Restarts ask this, outside of a trial. May block. */
+    default boolean isReady() {
+        return true;
+    }
 }

@@ -18,6 +18,7 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.inject.Singleton;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
 import io.quarkus.arc.Arc;
@@ -71,5 +72,10 @@ final class ArcBeans {
         }
         beans.keySet().removeAll(unknown);
         return beans;
+    }
+
+    /** Whether the application's own readiness checks are up. May block. */
+    static boolean areReady() {
+        return Arc.container().select(TrialHealthProbe.class).stream().allMatch(TrialHealthProbe::isReady);
     }
 }

@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.tls.FileCredentials;
 import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
+import io.quarkiverse.raftconfig.fleet.restarts.Departure;
 import io.quarkiverse.raftconfig.health.HealthDataSource;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -42,6 +43,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private final Node node;
     private final SecretEncryption encryption;
     private final LoopMonitor monitor;
+    private final Departure departure;
     private final WorkTimeMetrics times;
     private final @Nullable FileCredentials certificates;
     private volatile @Nullable ConfigClient client;
@@ -59,6 +61,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
         this.encryption = encryption;
         this.times = times;
         this.certificates = certificates;
+        this.departure = new Departure(settings.mapping().restart().drainTime().toMillis(), node.limits().exitOrderMillis());
         this.monitor = new LoopMonitor(resources.loop());
         node.caughtUp().thenRun(() -> settled = true);
     }
@@ -201,6 +204,15 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     @Override
     public boolean stopping() {
         return stopping;
+    }
+
+    Departure departure() {
+        return departure;
+    }
+
+    @Override
+    public boolean isLeaving() {
+        return departure.hasLeftLoadBalancer(node.clock().nowMillis());
     }
 
     @Override

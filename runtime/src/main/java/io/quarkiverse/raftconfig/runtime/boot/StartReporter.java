@@ -78,6 +78,11 @@ final class StartReporter {
         }
     }
 
+    /** The process is about to end because a restart was asked for. That is no failure, however young it is. */
+    void stopsOnPurpose() {
+        report(Outcome.STOPPED);
+    }
+
     /** A command is meant to end. If it has called {@code System.exit}, its exit code is not known. */
     private Outcome outcomeOfExit() {
         if (!hasStarted) {

@@ -16,11 +16,13 @@ import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
 import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.runtime.checks.InvalidValueFinder;
 import io.quarkiverse.raftconfig.runtime.checks.LocalApplication;
+import io.quarkiverse.raftconfig.runtime.checks.LocalRestart;
 import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.checks.TrialHealthMonitor;
 import io.quarkiverse.raftconfig.runtime.live.NonReloadableCreationDetector;
@@ -45,6 +47,7 @@ import io.quarkiverse.raftconfig.runtime.usage.PropertyReaderFinder;
 import io.quarkiverse.raftconfig.runtime.usage.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.quarkiverse.raftconfig.writes.client.CoalescingTask;
+import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigSourceContext;
 import io.smallrye.config.ConfigValidator;
 import io.smallrye.config.ConfigValue;
@@ -88,6 +91,7 @@ public final class StartSequence {
     private volatile @Nullable SourceParts sourceParts;
     private volatile @Nullable ConfigParts configParts;
     private volatile @Nullable ApplicationParts applicationParts;
+    private volatile @Nullable LocalRestart restart;
 
     /** @param node the result of {@link #startNode} */
     public StartSequence(EmbeddedNode node) {
@@ -246,9 +250,28 @@ public final class StartSequence {
         ApplicationParts parts = applicationParts();
         parts.invalidValues().useChecks(checks);
         var trials = new LocalApplication.Trials(parts.usage().usageAnalyzer(), sourceParts().state()::tries, monitor);
+        LocalRestart created = localRestart(workers);
+        restart = created;
         return new LocalApplication(build(), node.node(), node.encryption(), configParts().components(),
-                request -> parts.checks().evaluatorOf(request, checks.get()), parts.reports()::condition, trials, workers,
+                request -> parts.checks().evaluatorOf(request, checks.get()), parts.reports()::condition, trials, created,
+                workers,
                 node::later);
+    }
+
+    private LocalRestart localRestart(Executor workers) {
+        OutdatedValueFinder outdated = applicationParts().usage().outdatedValueFinder();
+        var application = new LocalRestart.Application(build(), restartSupport(), settings.mapping().restart().drainTime(),
+                sourceParts().attempt().first().revision(), node::isCurrent, ArcBeans::areReady,
+                () -> outdated.find(name -> true).keySet());
+        return new LocalRestart(node.node(), application, node.departure(), workers, reporter::stopsOnPurpose);
+    }
+
+    private Instance.Support restartSupport() {
+        if (!sourceParts().state().values().areAll()) {
+            return Instance.Support.PINNED;
+        }
+        boolean isSupervised = settings.mapping().restart().supervised() && settings.launchMode() == LaunchMode.NORMAL;
+        return isSupervised ? Instance.Support.SUPERVISED : Instance.Support.UNSUPERVISED;
     }
 
     /** Step 5: from now on, other nodes can ask whether the application can use new values. */
@@ -271,6 +294,9 @@ public final class StartSequence {
         Executor workers = node.node().workers();
         sourceParts().attempt().succeeded(node::onFileThread);
         reporter.started();
+        if (restart != null) {
+            restart.applicationHasStarted();
+        }
         parts.usage().usageAnalyzer().startHasEnded(workers);
         parts.readers().onLateCopy(new CoalescingTask(parts.reports()::reportConstraints, workers)::request);
         if (state.values().areAll()) {

@@ -23,7 +23,9 @@ import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
 import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
 import io.quarkiverse.raftconfig.fleet.checks.model.CheckResult;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.fleet.trials.HealthSample;
 import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe.Phase;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
@@ -55,6 +57,7 @@ public final class LocalApplication implements QueryableApplication {
     private final Function<CheckRequest, CheckRequestEvaluator> evaluatorOf;
     private final Supplier<BuildInstances> condition;
     private final Trials trials;
+    private final LocalRestart restart;
     private final Executor workers;
     private final BiConsumer<Duration, Runnable> timer;
     private final AtomicInteger late = new AtomicInteger();
@@ -78,6 +81,7 @@ public final class LocalApplication implements QueryableApplication {
      */
     public LocalApplication(ApplicationBuild build, Node node, SecretEncryption encryption, LiveComponentRegistry components,
             Function<CheckRequest, CheckRequestEvaluator> evaluatorOf, Supplier<BuildInstances> condition, Trials trials,
+            LocalRestart restart,
             Executor workers,
             BiConsumer<Duration, Runnable> timer) {
         this.build = build;
@@ -87,6 +91,7 @@ public final class LocalApplication implements QueryableApplication {
         this.evaluatorOf = evaluatorOf;
         this.condition = condition;
         this.trials = trials;
+        this.restart = restart;
         this.workers = workers;
         this.timer = timer;
     }
@@ -178,6 +183,11 @@ public final class LocalApplication implements QueryableApplication {
     @Override
     public CompletableFuture<List<RejectedValues>> catchUpWith(long revision) {
         return components.catchUpWith(revision);
+    }
+
+    @Override
+    public CompletionStage<List<Instance>> answer(FeedRequest.RollCall call, long timeoutMillis) {
+        return restart.answer(call, timeoutMillis);
     }
 
     @Override

@@ -139,6 +139,9 @@ public interface RaftConfigSettings {
     /** The stop of the node. */
     Shutdown shutdown();
 
+    /** Restarts for new values. */
+    Restart restart();
+
     /**
      * The ordinal of the config source with the replicated properties. With the default they override `application.properties`
      * (250 to 260), and are overridden by `.env` (295), environment variables (300) and system properties (400).
@@ -384,6 +387,24 @@ public interface RaftConfigSettings {
          */
         @WithDefault("0s")
         Duration majorityTimeout();
+    }
+
+    interface Restart {
+        /**
+         * Whether the store may end this process when somebody asks for a restart. Set it only if something starts the process
+         * again, such as Kubernetes, systemd or Docker, and if the load balancer uses the readiness check of this extension.
+         * The process ends with the exit code 75. It never does in dev mode or in a test.
+         */
+        @WithDefault("false")
+        boolean supervised();
+
+        /**
+         * How long this instance is not ready before it ends for a restart, so that the load balancer stops sending requests.
+         * An instance also must have run for this time before the last other ready one may leave. The default fits a probe
+         * that runs every 10 seconds, and must fail three times.
+         */
+        @WithDefault("35s")
+        Duration drainTime();
     }
 
     interface Names {

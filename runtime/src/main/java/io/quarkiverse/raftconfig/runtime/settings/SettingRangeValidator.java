@@ -79,6 +79,7 @@ record SettingRangeValidator(RaftConfigSettings settings, SettingProblems proble
         problems.range("checks.timeout", settings.checks().timeout(), Duration.ofSeconds(1), Duration.ofMinutes(1));
         problems.range("trials.min-duration", settings.trials().minDuration(), WriteOptions.TRIAL_MIN, WriteOptions.TRIAL_MAX);
         problems.range("startup.timeout", settings.startup().timeout(), Duration.ofMillis(1), DAY);
+        problems.range("restart.drain-time", settings.restart().drainTime(), Duration.ZERO, HOUR);
         problems.range("shutdown.timeout", settings.shutdown().timeout(), Duration.ofMillis(1), HOUR);
         problems.range("shutdown.majority-timeout", settings.shutdown().majorityTimeout(), Duration.ZERO, HOUR);
         problems.range("idempotency.age", settings.idempotency().age(), Duration.ofMillis(1), YEAR);

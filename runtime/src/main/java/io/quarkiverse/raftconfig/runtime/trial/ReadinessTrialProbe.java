@@ -54,6 +54,17 @@ public class ReadinessTrialProbe implements TrialHealthProbe {
     }
 
     @Override
+    public boolean isReady() {
+        ManagedContext context = Arc.container().requestContext();
+        context.activate();
+        try {
+            return down(reporter.getReadinessAsync().await().atMost(timeout)).findAny().isEmpty();
+        } finally {
+            context.terminate();
+        }
+    }
+
+    @Override
     public String looksAt() {
         return own.isEmpty() ? "readiness" : "readiness, health check " + String.join(", health check ", own);
     }

@@ -27,6 +27,9 @@ import io.quarkiverse.raftconfig.fleet.checks.model.SchemaDescription;
 import io.quarkiverse.raftconfig.fleet.checks.model.StaleReader;
 import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
 import io.quarkiverse.raftconfig.fleet.checks.model.UsedNames;
+import io.quarkiverse.raftconfig.fleet.restarts.Departure;
+import io.quarkiverse.raftconfig.fleet.restarts.ExitOrder;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
@@ -80,8 +83,11 @@ public final class GoldenFrames {
         golden.put(new FeedFrame.Resume(CLUSTER, null, true), "00 02 02 00000012 " + CLUSTER_HEX + " 00 01");
         golden.put(new FeedFrame.Resume(CLUSTER, new ResumePoint(7, -2, 3), false),
                 "00 01 02 00000029 " + CLUSTER_HEX + " 01 0000000000000007 fffffffffffffffe 0000000000000003");
-        golden.put(new FeedFrame.Resume(CLUSTER, null), "00 03 02 00000013 " + CLUSTER_HEX + " 00 01 00");
-        golden.put(new FeedFrame.Resume(CLUSTER, null, true, true, true), "00 03 02 00000013 " + CLUSTER_HEX + " 00 01 01");
+        golden.put(new FeedFrame.Resume(CLUSTER, null, true, true, false, false),
+                "00 03 02 00000013 " + CLUSTER_HEX + " 00 01 00");
+        golden.put(new FeedFrame.Resume(CLUSTER, null, true, true, true, false),
+                "00 03 02 00000013 " + CLUSTER_HEX + " 00 01 01");
+        golden.put(new FeedFrame.Resume(CLUSTER, null), "00 04 02 00000013 " + CLUSTER_HEX + " 00 01 00");
         golden.put(new FeedFrame.Report(4, 7), "00 01 03 00000010 0000000000000004 0000000000000007");
         golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.Write(CLUSTER, BYTES)),
                 "00 01 04 00000027 0000000000000008 0000000000000009 01 " + CLUSTER_HEX + " 00000002 0a0b");
@@ -126,6 +132,13 @@ public final class GoldenFrames {
                 "00 01 08 00000027 0000000000000008 01 " + PLACE_HEX + " 00000002 0a0b");
         golden.put(new FeedFrame.Answer(8, new FeedResponse.ReadAt(CLUSTER_REVISION, CombinedCheckResults.NOT_ASKED)),
                 "00 01 08 00000021 0000000000000008 02 " + PLACE_HEX);
+        golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.RollCall("a", 7, List.of(new ExitOrder(5, 1, ExitOrder.Kind.EXIT)))),
+                "00 01 04 00000033 0000000000000008 0000000000000009 05 00000001 61 0000000000000007 "
+                        + "00000001 0000000000000005 0000000000000001 02");
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Present(List.of(new Instance(5, "n", new ApplicationBuild("a", "s"),
+                true, Instance.Support.PINNED, Instance.Health.NOT_READY, 7, List.of("x"), Departure.Stage.DRAINED, 1)))),
+                "00 01 08 00000041 0000000000000008 06 00000001 0000000000000005 00000001 6e 00000001 61 00000001 73 "
+                        + "01 02 01 0000000000000007 00000001 00000001 78 03 0000000000000001");
         golden.put(new FeedFrame.Answer(8, new FeedResponse.Awaited(3, 2, 1)),
                 "00 01 08 00000021 0000000000000008 03 0000000000000003 0000000000000002 0000000000000001");
         golden.put(new FeedFrame.Answer(8, new FeedResponse.Failed(FeedResponse.FailureCause.REFUSED, "no")),

@@ -71,6 +71,7 @@ class SecuredApiTest {
             GET /nodes/{id}/effective         -                                                  401 403 404 403 404 404
             GET /applications                 -                                                  401 403 200 200 200 200
             DELETE /applications/{application}  -                                                401 403 403 403 403 404
+            POST /restarts                    {}                                                 401 403 403 403 200 200
             GET /applications/{application}/schema  -                                            401 403 404 403 404 404
             GET /applications/{application}/effective  -                                         401 403 404 403 404 404
             GET /applications/{application}/tokens  -                                            401 403 403 403 403 200

@@ -1573,6 +1573,59 @@ paths:
         - lang: Shell
           source: curl -X DELETE "$API/applications/orders?dryRun=true"
 
+  /restarts:
+    post:
+      tags: ["Raft Config: properties"]
+      operationId: raftConfigRestart
+      summary: Make one step of a restart
+      description: >-
+        Restarts the instances of one application that keep old values. Without `next`, the request changes nothing, and shows the
+        instances. Send the `next` of each response with the following request, to any member, until `state` is not `running`. A request
+        can be repeated, and a step takes about half a second. If the requests stop, so does the restart. It needs the right to write all
+        properties of the application, or `admin` if the application is a store for others. 404 means that no instance runs.
+      parameters:
+        - name: application
+          in: query
+          description: The application to restart. An embedded store needs none.
+          schema: {type: string}
+        - $ref: '#/components/parameters/RaftConfigTimeout'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                revision: {type: integer, format: int64, minimum: 0, description: 'That the instances are to use; the current one by default. Ignored with `next`.'}
+                acceptDowntime: {type: boolean, default: false, description: Allows the restart of a single instance or voter.}
+                deadline: {type: string, pattern: '^[1-9][0-9]{0,3}[smh]$', default: 5m, description: How long an instance may take to come back.}
+                next: {type: string, description: From the previous response.}
+      responses:
+        '200':
+          description: The state of the restart.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RaftConfigRestartStep'}}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
+        '415': {$ref: '#/components/responses/RaftConfigUnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+      x-codeSamples:
+        - lang: Shell
+          source: |
+            curl -X POST -H 'Content-Type: application/json' -d '{}' "$API/restarts"
+
   /applications/{application}/schema:
     get:
       tags: ["Raft Config: properties"]
@@ -3012,6 +3065,46 @@ components:
             properties:
               id: {type: string}
               application: {type: string}
+    RaftConfigRestartStep:
+      type: object
+      required: [application, revision, state, detail, names, instances, away, returned]
+      properties:
+        application: {type: string}
+        revision: {type: integer, format: int64}
+        state:
+          type: string
+          description: >-
+            `running`, or how it has ended: `done`, `failed` (a start has failed), `timed-out`, `needs-downtime` (without `acceptDowntime`), or
+            `incomplete` (other instances must be restarted by hand, or are not known). Only `done` is a success.
+        detail: {type: string, description: 'For people: what the restart waits for, or why it has ended.'}
+        names: {type: array, items: {type: string}, description: 'The properties that wait for a restart, without profiles; at most 100.'}
+        instances:
+          type: array
+          items:
+            type: object
+            required: [node, build, member, ready, needsRestart, status]
+            properties:
+              node: {type: string, description: Empty if the instance has not answered.}
+              build: {type: string}
+              member: {type: boolean}
+              ready: {type: boolean}
+              needsRestart: {type: boolean}
+              status: {type: string, description: '`running`, `leaving`, `unsupervised`, `pinned` (by `startup.values`), `earlier-version` or `silent`.'}
+        away: {type: array, items: {type: string}, description: The instances that are leaving or are not back yet.}
+        returned:
+          type: array
+          description: The instances that have come back since the last step, by their former names.
+          items:
+            type: object
+            required: [node, afterMillis]
+            properties:
+              node: {type: string}
+              afterMillis: {type: integer, format: int64}
+        failedStart: {$ref: '#/components/schemas/RaftConfigFailedStarts'}
+        firstStartFailed:
+          type: boolean
+          description: Only if a build that waited for the restart has reported a failed start with the revision, and no instance is ready with it.
+        next: {type: string, description: Only while the state is `running`.}
     RaftConfigFailedStarts:
       type: object
       required: [application, profiles, starts, changedSinceFailure]

@@ -110,6 +110,7 @@ class OpenApiTest {
         answers.put("get /caller", given().get(API + "/caller"));
         answers.put("get /schema", given().get(API + "/schema"));
         answers.put("get /nodes/{id}/effective", given().get(API + "/nodes/" + self + "/effective"));
+        answers.put("post /restarts", json("{}").post(API + "/restarts"));
         answers.put("get /members", given().get(API + "/members"));
         answers.put("put /members", json("{\"members\": [{\"id\": \"" + self + "\"}]}").header("If-Match",
                 given().get(API + "/members").header("ETag")).put(API + "/members"));

@@ -60,9 +60,7 @@ record FailedStartViews(ClientVisibleState state, Map<ApplicationBuild, BuildIns
         failed.failures().forEach(start -> starts.addObject().put("node", start.node()).put("build", start.build().id())
                 .put("revision", start.revision()).put("at", Instant.ofEpochMilli(start.beganAtMillis()).toString())
                 .put("outcome", start.outcome().name().toLowerCase(Locale.ROOT)));
-        // Names that are protected on this node count too, because the application may have opened them.
-        view.put("changedSinceFailure", !stateFor(build)
-                .differingFrom(latest.revision(), name -> build.mayRead(ParsedName.of(name).profile())).isEmpty());
+        view.put("changedSinceFailure", hasChangedSince(latest, state));
         failed.missing().forEach(name -> view.withArray("missing").add(name));
         InstanceStart good = failed.lastGood();
         if (good != null) {
@@ -72,13 +70,19 @@ record FailedStartViews(ClientVisibleState state, Map<ApplicationBuild, BuildIns
         return view;
     }
 
+    /** Names that are protected on this node count too, because the application may have opened them. */
+    static boolean hasChangedSince(InstanceStart start, ClientVisibleState state) {
+        return !stateFor(start.build(), state)
+                .differingFrom(start.revision(), name -> start.build().mayRead(ParsedName.of(name).profile())).isEmpty();
+    }
+
     /** A build whose profiles are unknown may read all names. */
-    private ClientVisibleState stateFor(ApplicationBuild build) {
+    private static ClientVisibleState stateFor(ApplicationBuild build, ClientVisibleState state) {
         return build.profiles().isEmpty() ? state : state.narrowedTo(PropertyOwners.readWith(build.profiles().stream()));
     }
 
     private void addChanges(ObjectNode view, FailedStarts failed, long goodRevision) {
-        ClientVisibleState history = stateFor(failed.latest().build());
+        ClientVisibleState history = stateFor(failed.latest().build(), state);
         String own = ParsedName.withProfile(failed.latest().build().application(), "");
         List<Suspect> all = failed.suspects(history);
         // With equal evidence, the step that can do less harm is the first.

@@ -331,7 +331,7 @@ public final class ApplicationCodec {
         return in.all(4, ApplicationCodec::text).stream().limit(PLACES_MAX).toList();
     }
 
-    static String text(ByteReader in) {
+    public static String text(ByteReader in) {
         String text = in.string();
         return text.codePointCount(0, text.length()) <= TEXT_LENGTH_MAX ? text
                 : text.substring(0, text.offsetByCodePoints(0, TEXT_LENGTH_MAX));

@@ -39,6 +39,7 @@ import io.quarkiverse.raftconfig.fleet.followers.following.FollowInput;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedLink;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedTransport;
 import io.quarkiverse.raftconfig.fleet.followers.serving.FeedProtocol;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 
@@ -63,6 +64,7 @@ final class FeedServer implements ConnectedFollowers {
     private final Map<Long, Long> processes = new ConcurrentSkipListMap<>();
     private final ReschedulableTimer tick;
     private final List<AwaitedRevision> waits = new ArrayList<>();
+    private final List<FollowerRollCall> rollCalls = new ArrayList<>();
     /** Requests to followers, by link and id. */
     private final Map<ReturnAddress, Asked> asked = new HashMap<>();
     /** What to do with an answer during a trial, by link. */
@@ -189,6 +191,7 @@ final class FeedServer implements ConnectedFollowers {
             answeredByFollower(new ReturnAddress(number, answer.id()), answer.response());
             waits.forEach(it -> it.received(number, answer, identity.mayServe()));
             completeWaits();
+            List.copyOf(rollCalls).forEach(it -> it.received(number, answer, identity.mayServe()));
         } else if (frame instanceof FeedFrame.Tried answer) {
             Optional.ofNullable(tried.get(number)).ifPresent(it -> it.accept(answer));
         } else if (sent instanceof FeedFrame.Builds) {
@@ -353,6 +356,25 @@ final class FeedServer implements ConnectedFollowers {
     }
 
     @Override
+    public CompletionStage<List<Instance>> call(FeedRequest.RollCall call, long timeoutMillis) {
+        if (stopped) {
+            return ConnectedFollowers.NONE.call(call, timeoutMillis);
+        }
+        CompletableFuture<List<Instance>> answers = new CompletableFuture<>();
+        loop.execute(() -> {
+            FollowerRollCall open = new FollowerRollCall(feedProtocol, ++lastQuestion, call, timeoutMillis, answers);
+            rollCalls.add(open);
+            NodeEventLoop.Timer timer = loop.schedule(timeoutMillis, open::complete);
+            var unused = answers.thenRun(() -> {
+                timer.cancel();
+                rollCalls.remove(open);
+            });
+            serveLinks();
+        });
+        return answers;
+    }
+
+    @Override
     public SortedSet<ApplicationBuild> builds() {
         return builds;
     }
@@ -509,6 +531,7 @@ final class FeedServer implements ConnectedFollowers {
         tried.remove(number);
         feedProtocol.closed(loop.nowMillis(), number);
         waits.forEach(it -> it.closed(number));
+        List.copyOf(rollCalls).forEach(it -> it.closed(number));
         // Another follower can answer what this one was asked.
         asked.keySet().stream().filter(it -> it.link() == number).toList()
                 .forEach(it -> ask(Objects.requireNonNull(asked.remove(it))));
@@ -522,6 +545,7 @@ final class FeedServer implements ConnectedFollowers {
             handedOver.complete(feedProtocol.leaving());
         }
         waits.forEach(AwaitedRevision::complete);
+        List.copyOf(rollCalls).forEach(FollowerRollCall::complete);
         List.copyOf(asked.keySet()).forEach(it -> answered(it, QueryableApplication.NOT_CHECKED));
     }
 }

@@ -51,6 +51,7 @@ import io.quarkiverse.raftconfig.fleet.followers.ports.FeedLink;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedTransport;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.fleet.followers.serving.FeedProtocol;
+import io.quarkiverse.raftconfig.fleet.restarts.RollCalls;
 import io.quarkiverse.raftconfig.fleet.trials.host.PastTrials;
 import io.quarkiverse.raftconfig.fleet.trials.host.TrialParticipantHost;
 import io.quarkiverse.raftconfig.properties.command.Command;
@@ -266,6 +267,8 @@ public final class FollowerNode implements Node, Fleet {
             FrameFragmenter.of(participant.onTry(request, server)).forEach(source::send);
         } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
             answer(source, ask, RunningApplications.answer(application, server, check, ask.timeoutMillis()));
+        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.RollCall call) {
+            answer(source, ask, RollCalls.ofNode(application, server, call, ask.timeoutMillis()));
         } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Await await) {
             long timeoutMillis = FeedRequest.Await.shorter(ask.timeoutMillis());
             answer(source, ask, awaitHere(await.revision(), timeoutMillis)

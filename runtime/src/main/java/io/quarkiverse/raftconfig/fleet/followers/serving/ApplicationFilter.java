@@ -187,6 +187,8 @@ final class ApplicationFilter {
     private boolean isOwn(FeedResponse response) {
         if (response instanceof FeedResponse.Checked checked) {
             return checked.checkResult().propertyResults().keySet().stream().allMatch(scope::covers);
+        } else if (response instanceof FeedResponse.Present present) {
+            return present.instances().stream().allMatch(it -> isOwn(it.build()));
         }
         return !(response instanceof FeedResponse.Awaited awaited)
                 || awaited.stale().stream().allMatch(it -> it.application().equals(scope.application()));
@@ -198,7 +200,7 @@ final class ApplicationFilter {
         } else if (ask.request() instanceof FeedRequest.Read read && read.command() != null) {
             return command(ask, read.command(), FeedRequest.Read::new);
         }
-        return passedIf(!(ask.request() instanceof FeedRequest.Check), ask);
+        return passedIf(ask.request() instanceof FeedRequest.Read || ask.request() instanceof FeedRequest.Await, ask);
     }
 
     private Result command(FeedFrame.Ask ask, Bytes encoded, Function<Bytes, FeedRequest> request) {

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -242,6 +243,17 @@ public final class FollowerCensus {
     List<Long> linksTo(ApplicationBuild build) {
         return byLink.entrySet().stream().filter(it -> it.getValue().announced.builds().contains(build)).map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** The direct followers that have {@code application}, with their instances: at least one of each announced build. */
+    public SortedMap<Long, FeedFrame.Census> instancesByLink(String application) {
+        SortedMap<Long, FeedFrame.Census> found = new TreeMap<>();
+        byLink.forEach((link, subtree) -> subtree.announced.builds().stream()
+                .filter(build -> build.application().equals(application))
+                .map(build -> FeedFrame.Census.of(build,
+                        subtree.known.instances().builds().getOrDefault(build, BuildInstances.of(1, 0))))
+                .forEach(one -> found.merge(link, one, (first, second) -> FeedFrame.Census.sum(Stream.of(first, second)))));
+        return found;
     }
 
     /** The followers that use older values until they restart. */

@@ -63,6 +63,7 @@ public final class FollowerFeed {
     boolean wasStandby;
     private boolean readsSkips;
     private boolean readsIntervals;
+    boolean readsRollCalls;
     /** Null unless this node will never serve the follower. */
     private @Nullable Long refusedAtMillis;
     /** Waits for the first sign of life, because the follower would take an earlier referral for a refusal. */
@@ -159,6 +160,7 @@ public final class FollowerFeed {
             resumePoint = resume.known();
             readsSkips = resume.readsCauses();
             readsIntervals = resume.readsIntervals();
+            readsRollCalls = resume.readsRollCalls();
             // The same version of the frame says that the follower skips unknown details.
             encoder.limitDetails(readsIntervals ? Integer.MAX_VALUE : Cause.FIRST_DETAILS);
             if (resume.skipsAhead()) {
@@ -184,6 +186,8 @@ public final class FollowerFeed {
             return clusterRevision == null ? 0 : clusterRevision.revision();
         } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Check check) {
             return check.checkRequest() == null ? 0 : check.checkRequest().revision();
+        } else if (frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.RollCall call) {
+            return call.revision();
         }
         return frame instanceof FeedFrame.Ask ask && ask.request() instanceof FeedRequest.Await await ? await.revision() : 0;
     }

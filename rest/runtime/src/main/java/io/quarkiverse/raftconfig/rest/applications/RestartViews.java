@@ -1,0 +1,55 @@
+package io.quarkiverse.raftconfig.rest.applications;
+
+import java.util.Locale;
+import java.util.Optional;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import io.quarkiverse.raftconfig.fleet.restarts.Instance;
+import io.quarkiverse.raftconfig.fleet.restarts.RestartCodec;
+import io.quarkiverse.raftconfig.fleet.restarts.RestartGroup;
+import io.quarkiverse.raftconfig.fleet.restarts.RestartProgress;
+import io.quarkiverse.raftconfig.fleet.restarts.RestartStep;
+import io.quarkiverse.raftconfig.rest.http.Json;
+
+/** Shows one step of a restart. */
+final class RestartViews {
+
+    private RestartViews() {
+    }
+
+    /** @param progress with the answers to the orders of {@code step} */
+    static ObjectNode view(RestartGroup group, RestartStep step, RestartProgress progress, Optional<ObjectNode> failedStart,
+            long now) {
+        ObjectNode view = Json.object().put("application", group.application()).put("revision", group.revision())
+                .put("state", word(step.state())).put("detail", step.detail());
+        group.waitingNames().forEach(view.putArray("names")::add);
+        ArrayNode instances = view.putArray("instances");
+        for (Instance instance : group.instances()) {
+            instances.addObject().put("node", instance.node()).put("build", instance.build().id())
+                    .put("member", instance.isMember()).put("ready", instance.serves())
+                    .put("needsRestart", instance.needsRestart(group.revision())).put("status", status(instance));
+        }
+        progress.away().stream().map(RestartProgress.Away::node).forEach(view.putArray("away")::add);
+        ArrayNode returned = view.putArray("returned");
+        step.returned().forEach(
+                it -> returned.addObject().put("node", it.node()).put("afterMillis", Math.max(0, now - it.sinceMillis())));
+        failedStart.ifPresent(it -> view.set("failedStart", it));
+        if (step.isFirstFailure()) {
+            view.put("firstStartFailed", true);
+        }
+        return step.state() == RestartStep.State.RUNNING ? view.put("next", RestartCodec.text(progress)) : view;
+    }
+
+    private static String status(Instance instance) {
+        if (instance.support() != Instance.Support.SUPERVISED) {
+            return word(instance.support());
+        }
+        return instance.isLeaving() ? "leaving" : "running";
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

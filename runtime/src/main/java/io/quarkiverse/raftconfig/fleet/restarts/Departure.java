@@ -1,0 +1,77 @@
+package io.quarkiverse.raftconfig.fleet.restarts;
+
+/**
+ * The stages through which an instance leaves for a restart. Thread-safe.
+ *
+ * <pre>
+ * STAYING --claim--> CLAIMED --drain--> DRAINING --time--> DRAINED --exit--> EXITING
+ * </pre>
+ *
+ * Until the exit, the instance returns to {@code STAYING} if it is told to, or if the next order does not come in time. So a
+ * caller that dies leaves no instance out of the load balancer.
+ */
+public final class Departure {
+
+    /** The order is part of the format. */
+    public enum Stage {
+        STAYING,
+        /** It is still ready, but other restarts count it as down. */
+        CLAIMED,
+        /** It is not ready, and waits until the load balancer has noticed. */
+        DRAINING,
+        DRAINED,
+        EXITING
+    }
+
+    /** @param claim rises with each departure, so that an order for an earlier one does nothing */
+    public record Position(Stage stage, long claim) {
+    }
+
+    private final long drainMillis;
+    private final long orderMillis;
+    private Stage stage = Stage.STAYING;
+    private long claim;
+    private long sinceMillis;
+
+    /** @param orderMillis how long the instance waits for the next order */
+    public Departure(long drainMillis, long orderMillis) {
+        this.drainMillis = drainMillis;
+        this.orderMillis = orderMillis;
+    }
+
+    /** @param now monotonic milliseconds */
+    public synchronized Position position(long now) {
+        if (stage == Stage.DRAINING && now - sinceMillis >= drainMillis) {
+            stage = Stage.DRAINED;
+            sinceMillis += drainMillis;
+        }
+        boolean waitsForOrder = stage == Stage.CLAIMED || stage == Stage.DRAINED;
+        if (waitsForOrder && now - sinceMillis > orderMillis) {
+            stage = Stage.STAYING;
+        }
+        return new Position(stage, claim);
+    }
+
+    /** Whether the readiness check must be down. */
+    public boolean hasLeftLoadBalancer(long now) {
+        return position(now).stage().compareTo(Stage.DRAINING) >= 0;
+    }
+
+    /** Returns whether the order has changed the stage. */
+    public synchronized boolean obey(long now, ExitOrder order) {
+        Stage before = position(now).stage();
+        Stage after = switch (order.kind()) {
+            case CLAIM -> before == Stage.STAYING ? Stage.CLAIMED : before;
+            case DRAIN -> before == Stage.CLAIMED ? Stage.DRAINING : before;
+            case EXIT -> before == Stage.DRAINED ? Stage.EXITING : before;
+            case STAY -> before == Stage.EXITING ? before : Stage.STAYING;
+        };
+        if (order.claim() != claim || after == before) {
+            return false;
+        }
+        claim += after == Stage.CLAIMED ? 1 : 0;
+        stage = after;
+        sinceMillis = now;
+        return true;
+    }
+}

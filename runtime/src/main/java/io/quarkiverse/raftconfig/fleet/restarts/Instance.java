@@ -1,0 +1,85 @@
+package io.quarkiverse.raftconfig.fleet.restarts;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+
+/**
+ * What one instance of an application has answered to a roll call.
+ *
+ * @param process random, for each start; 0 if another node has answered in its place
+ * @param startRevision of the values with which it has started
+ * @param oldValues the properties of which it keeps an older value until a restart, without their profiles
+ * @param claim the number of its latest departure
+ */
+public record Instance(long process, String node, ApplicationBuild build, boolean isMember, Support support, Health health,
+        long startRevision, List<String> oldValues, Departure.Stage stage, long claim) {
+
+    public static final int NAMES_MAX = 100;
+
+    /** Whether the store can restart an instance. The order is part of the format. */
+    public enum Support {
+        SUPERVISED,
+        /** Nothing would start it again. */
+        UNSUPERVISED,
+        /** It has {@code startup.values}, so a restart would not change its values. */
+        PINNED,
+        /** It, or a node between it and the members, does not know roll calls. */
+        EARLIER_VERSION,
+        /** It has not answered in time, or its application has not started yet. */
+        SILENT
+    }
+
+    /** Whatever its stage is. Each includes those before it, and the order is part of the format. */
+    public enum Health {
+        /** Its node starts, stops, or lacks the revision. Its old values are not known. */
+        UNKNOWN,
+        /** Its node is healthy, but a readiness check of the application is down. */
+        NOT_READY,
+        READY,
+        /** It has run for so long that a load balancer knows it. */
+        ESTABLISHED
+    }
+
+    public Instance {
+        oldValues = oldValues.stream().sorted().limit(NAMES_MAX).toList();
+    }
+
+    /** Stands for an instance that has not answered. {@code node} is empty if its name is not known. */
+    public static Instance absent(String node, ApplicationBuild build, boolean isMember, Support reason) {
+        return new Instance(0, node, build, isMember, reason, Health.UNKNOWN, 0, List.of(), Departure.Stage.STAYING, 0);
+    }
+
+    /** Stands for the instances of {@code application} in {@code census}. */
+    public static List<Instance> absent(FeedFrame.Census census, String application, Support reason) {
+        return census.builds().entrySet().stream().filter(it -> it.getKey().application().equals(application))
+                .flatMap(it -> Stream.generate(() -> absent("", it.getKey(), false, reason))
+                        .limit(Math.min(it.getValue().count(), RollCalls.INSTANCES_MAX)))
+                .toList();
+    }
+
+    /** A process that has started with {@code revision} has it, even if a later write has changed the value again. */
+    public boolean needsRestart(long revision) {
+        return !oldValues.isEmpty() && startRevision < revision;
+    }
+
+    public boolean isLeaving() {
+        return stage != Departure.Stage.STAYING;
+    }
+
+    /** Whether it gets requests, and is not about to leave. */
+    public boolean serves() {
+        return isAtLeast(Health.READY) && !isLeaving();
+    }
+
+    boolean isAtLeast(Health wanted) {
+        return health.compareTo(wanted) >= 0;
+    }
+
+    Instance staying() {
+        return new Instance(process, node, build, isMember, support, health, startRevision, oldValues,
+                Departure.Stage.STAYING, claim);
+    }
+}

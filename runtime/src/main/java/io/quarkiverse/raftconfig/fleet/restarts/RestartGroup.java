@@ -1,0 +1,158 @@
+package io.quarkiverse.raftconfig.fleet.restarts;
+
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance.Health;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
+
+/**
+ * The answers to one roll call, and what they allow: no exit takes the majority, or the last ready instance.
+ *
+ * @param answers of the instances of {@code application}, and of all members that have answered
+ * @param revision that the instances are to use
+ */
+public record RestartGroup(String application, long revision, Members members, List<Instance> answers) {
+
+    private static final int LISTED_MAX = 5;
+
+    /**
+     * The members by their names, as a leader has confirmed them.
+     *
+     * @param self the member that makes the step
+     * @param isSteady whether all voters are connected, and no change of the membership is in progress
+     */
+    public record Members(String self, SortedSet<String> all, SortedSet<String> voters, boolean isSteady) {
+
+        public static Members of(MemberStatus status) {
+            SortedSet<String> all = new TreeSet<>();
+            SortedSet<String> voters = new TreeSet<>();
+            for (ReplicaId replica : status.membership().replicas()) {
+                all.add(replica.node().value());
+                if (status.membership().isVoter(replica)) {
+                    voters.add(replica.node().value());
+                }
+            }
+            return new Members(status.nodeName(), all, voters, !status.changing() && status.missingVoters().isEmpty());
+        }
+    }
+
+    /** The instances of the application. */
+    public List<Instance> instances() {
+        return answers.stream().filter(it -> it.build().application().equals(application)).toList();
+    }
+
+    List<Instance> select(Predicate<Instance> which) {
+        return instances().stream().filter(which).toList();
+    }
+
+    List<Instance> outdated() {
+        return select(it -> it.needsRestart(revision));
+    }
+
+    /** The properties for which an instance waits for a restart. */
+    public List<String> waitingNames() {
+        return outdated().stream().flatMap(it -> it.oldValues().stream()).sorted().distinct().limit(Instance.NAMES_MAX)
+                .toList();
+    }
+
+    /** The members that have not answered. Their followers are missing too. */
+    List<String> missingMembers() {
+        return members.all().stream().filter(name -> member(name) == null).toList();
+    }
+
+    private @Nullable Instance member(String name) {
+        return answers.stream().filter(it -> it.isMember() && it.node().equals(name)).findFirst().orElse(null);
+    }
+
+    /** The instances whose values are not known now, but will be if they run. Members count if the application runs on one. */
+    List<String> unknown() {
+        boolean runsOnMembers = !select(Instance::isMember).isEmpty();
+        Stream<String> starting = answers.stream()
+                .filter(it -> (runsOnMembers && it.isMember()) || it.build().application().equals(application))
+                .filter(it -> it.health() == Health.UNKNOWN && it.support() != Support.EARLIER_VERSION).map(Instance::node);
+        return Stream.concat(starting, runsOnMembers ? missingMembers().stream() : Stream.empty()).toList();
+    }
+
+    /** Instances with other profiles serve other clients. */
+    private List<Instance> othersLike(Instance instance) {
+        return select(it -> it.process() != instance.process() && it.build().profiles().equals(instance.build().profiles()));
+    }
+
+    private boolean isOnlyVoter(Instance instance) {
+        return instance.isMember() && members.voters().equals(Set.of(instance.node()));
+    }
+
+    boolean causesDowntime(Instance instance) {
+        return isOnlyVoter(instance) || othersLike(instance).isEmpty();
+    }
+
+    /** Why the store will not restart {@code instance}, however long it waits; null if it can. */
+    @Nullable
+    String whyByHand(Instance instance) {
+        List<Instance> others = othersLike(instance);
+        if (instance.support() == Support.UNSUPERVISED) {
+            return "quarkus.raft-config.restart.supervised is not true. Set it if something starts the process again when "
+                    + "it ends";
+        } else if (instance.isMember() && members.voters().size() == 2) {
+            return "the store has two voters, and would lose its majority. Add a third one";
+        } else if (instance.isMember() && answers.stream().anyMatch(it -> it.isMember() && isEarlier(it))) {
+            return "a member has an earlier version of the extension. Finish its update";
+        } else if (!others.isEmpty() && others.stream().allMatch(RestartGroup::isEarlier)) {
+            return "the other instances have an earlier version of the extension, and don't report whether they are ready";
+        }
+        return null;
+    }
+
+    static boolean isEarlier(Instance instance) {
+        return instance.support() == Support.EARLIER_VERSION;
+    }
+
+    /** Why {@code instance} may not go now; null if it may. Each other instance that is leaving counts as down. */
+    @Nullable
+    String obstacle(Instance instance, boolean acceptsDowntime) {
+        if (!instance.needsRestart(revision) || instance.health() == Health.UNKNOWN) {
+            return instance.node() + " does not report an old value";
+        } else if (whyByHand(instance) != null || (causesDowntime(instance) && !acceptsDowntime)) {
+            return instance.node() + " can't be restarted without downtime";
+        } else if (instance.isMember() && !areOtherVotersHealthy(instance)) {
+            return "not all voters are healthy";
+        }
+        List<Instance> others = othersLike(instance);
+        boolean needsSubstitute = instance.isAtLeast(Health.READY) && !others.isEmpty();
+        boolean hasSubstitute = others.stream().anyMatch(it -> it.serves() && it.isAtLeast(Health.ESTABLISHED));
+        return needsSubstitute && !hasSubstitute ? "no other instance than " + instance.node() + " is ready for long enough"
+                : null;
+    }
+
+    private boolean areOtherVotersHealthy(Instance instance) {
+        return members.isSteady() && members.voters().stream().filter(name -> !name.equals(instance.node())).allMatch(name -> {
+            Instance voter = member(name);
+            return voter != null && voter.isAtLeast(Health.NOT_READY) && !voter.isLeaving();
+        });
+    }
+
+    /** The same answers, as if some instances were not leaving. */
+    RestartGroup ifStaying(Predicate<Instance> which) {
+        return new RestartGroup(application, revision, members,
+                answers.stream().map(it -> which.test(it) ? it.staying() : it).toList());
+    }
+
+    /** For people, such as {@code a, b and 3 more}. An empty name is that of an instance which has not answered. */
+    static String listed(List<String> nodes) {
+        List<String> named = nodes.stream().filter(it -> !it.isEmpty()).sorted().limit(LISTED_MAX).toList();
+        int rest = nodes.size() - named.size();
+        if (named.isEmpty()) {
+            return rest == 1 ? "1 instance" : rest + " instances";
+        }
+        return String.join(", ", named) + (rest == 0 ? "" : " and " + rest + " more");
+    }
+}

@@ -1,0 +1,98 @@
+package io.quarkiverse.raftconfig.fleet.restarts;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.fleet.checks.ConnectedFollowers;
+import io.quarkiverse.raftconfig.fleet.checks.MemberMessenger;
+import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
+import io.quarkiverse.raftconfig.fleet.checks.RunningApplications;
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
+import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
+import io.quarkiverse.raftconfig.raft.NodeId;
+
+/** Asks all instances of an application, on members and followers, and passes orders to them. Thread-safe. */
+public record RollCalls(MemberMessenger messenger, RunningApplications applications,
+        Supplier<@Nullable QueryableApplication> own, Supplier<ConnectedFollowers> followers, String self) {
+
+    /** As many as a store has followers. */
+    static final int INSTANCES_MAX = 10_000;
+
+    /** Never fails. */
+    public CompletionStage<List<Instance>> ofAll(FeedRequest.RollCall call, Set<String> members, long timeoutMillis) {
+        CompletionStage<List<Instance>> all = ofThisMember(call, timeoutMillis).thenApply(FeedResponse.Present::instances);
+        for (String member : members) {
+            if (!member.equals(self)) {
+                all = all.thenCombine(ofMember(new NodeId(member), call, timeoutMillis), RollCalls::joined);
+            }
+        }
+        return all.thenApply(RollCalls::withoutDuplicates);
+    }
+
+    /** A member answers for itself whatever its application is, because the restart of another member depends on it. */
+    public CompletionStage<FeedResponse.Present> ofThisMember(FeedRequest.RollCall call, long timeoutMillis) {
+        QueryableApplication here = own.get();
+        Instance starting = Instance.absent(self, here == null ? ApplicationBuild.UNKNOWN : here.build(), true, Support.SILENT);
+        return ofNode(here, followers.get(), call, timeoutMillis).thenApply(present -> new FeedResponse.Present(
+                present.instances().stream().anyMatch(Instance::isMember) ? present.instances()
+                        : joined(List.of(starting), present.instances())));
+    }
+
+    /**
+     * What each node answers, for its own application and for its followers.
+     *
+     * @param own null while it starts
+     * @param timeoutMillis how long the node above waits
+     */
+    public static CompletionStage<FeedResponse.Present> ofNode(@Nullable QueryableApplication own, ConnectedFollowers below,
+            FeedRequest.RollCall call, long timeoutMillis) {
+        long ownMillis = FeedRequest.Await.shorter(timeoutMillis);
+        CompletionStage<List<Instance>> here = own == null ? CompletableFuture.completedFuture(List.of())
+                : own.answer(call, ownMillis);
+        return here.thenCombine(below.call(call, ownMillis), RollCalls::joined).thenApply(FeedResponse.Present::new);
+    }
+
+    /** A member that returns its census, but twice no answer to a roll call, has an earlier version. */
+    private CompletionStage<List<Instance>> ofMember(NodeId member, FeedRequest.RollCall call, long timeoutMillis) {
+        return ask(member, call, timeoutMillis).thenCompose(first -> !first.isEmpty() ? CompletableFuture.completedFuture(first)
+                : applications.censusOf(member, timeoutMillis / 4).thenCompose(census -> census.builds().isEmpty()
+                        ? CompletableFuture.completedFuture(first)
+                        : ask(member, call, timeoutMillis)
+                                .thenApply(second -> second.isEmpty() ? earlier(member, census, call) : second)));
+    }
+
+    private static List<Instance> earlier(NodeId member, FeedFrame.Census census, FeedRequest.RollCall call) {
+        return joined(List.of(Instance.absent(member.value(), ApplicationBuild.UNKNOWN, true, Support.EARLIER_VERSION)),
+                Instance.absent(census, call.application(), Support.EARLIER_VERSION));
+    }
+
+    private CompletionStage<List<Instance>> ask(NodeId member, FeedRequest.RollCall call, long timeoutMillis) {
+        return messenger.ask(member::equals, call, timeoutMillis)
+                .thenApply(responses -> !responses.isEmpty() && responses.get(0) instanceof FeedResponse.Present present
+                        ? present.instances()
+                        : List.of());
+    }
+
+    /** A follower that moves may answer through two nodes. The answer that counts is the one in which it is leaving. */
+    static List<Instance> withoutDuplicates(List<Instance> answers) {
+        Set<Long> seen = new HashSet<>();
+        return answers.stream().sorted(Comparator.comparing(it -> !it.isLeaving()))
+                .filter(it -> it.process() == 0 || seen.add(it.process())).sorted(Comparator.comparing(Instance::node))
+                .toList();
+    }
+
+    private static List<Instance> joined(List<Instance> one, List<Instance> other) {
+        return Stream.concat(one.stream(), other.stream()).toList();
+    }
+}

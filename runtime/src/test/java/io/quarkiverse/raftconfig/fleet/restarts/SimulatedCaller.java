@@ -1,0 +1,87 @@
+package io.quarkiverse.raftconfig.fleet.restarts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.fleet.restarts.RestartStep.State;
+
+/** An operator's command, and the members that answer it. It repeats a request whose response is lost. */
+final class SimulatedCaller {
+
+    private static final RestartRules.Terms TERMS = new RestartRules.Terms(false, 90_000);
+
+    private final SimulatedService service;
+    private @Nullable String next;
+    private long answeredAt;
+    /** The processes that were cut off, or slow, when the instances were counted. */
+    private final Set<Long> unknown = new HashSet<>();
+    /** Null while it runs, and if no member has answered until the deadline. */
+    @Nullable
+    RestartStep result;
+
+    SimulatedCaller(SimulatedService service) {
+        this.service = service;
+    }
+
+    void begin() {
+        answeredAt = service.now;
+        request();
+    }
+
+    private void request() {
+        assertThat(service.now).as("the time").isLessThan(7_200_000);
+        RestartGroup.Members members = service.confirmedMembers(service.anyOf(service.select(it -> it.isMember)));
+        long calledAt = service.now;
+        if (members != null) {
+            service.call(List.of(), calledAt,
+                    answers -> decide(new RestartGroup(SimulatedService.NAME, SimulatedService.NEW, members, answers),
+                            calledAt));
+        } else if (service.now - answeredAt < TERMS.deadlineMillis()) {
+            service.after(500, this::request);
+        }
+    }
+
+    private void decide(RestartGroup group, long calledAt) {
+        RestartProgress progress = next == null ? RestartProgress.begin(SimulatedService.NEW, service.now)
+                : Objects.requireNonNull(RestartCodec.progress(next));
+        if (progress.before() == null) {
+            // The store can't know a follower that is connected to no member.
+            service.select(slot -> !slot.isMember && group.select(it -> it.process() == slot.process).isEmpty())
+                    .forEach(slot -> unknown.add(slot.process));
+        }
+        RestartStep step = RestartRules.step(group, service.failedStart, progress, TERMS, service.now);
+        if (step.orders().isEmpty()) {
+            respond(step, step.progress());
+        } else {
+            service.call(step.orders(), calledAt, answers -> respond(step, step.progress().seeing(answers, service.now)));
+        }
+    }
+
+    private void respond(RestartStep step, RestartProgress progress) {
+        if (service.random.nextInt(20) == 0) {
+            service.after(service.random.nextInt(10_000), this::request);
+        } else if (step.state() == State.RUNNING) {
+            answeredAt = service.now;
+            next = RestartCodec.text(progress);
+            service.after(400, this::request);
+        } else {
+            result = step;
+            requireTruth(step);
+        }
+    }
+
+    private void requireTruth(RestartStep step) {
+        if (step.state() == State.DONE && service.select(it -> unknown.contains(it.process) && it.isOutdated()).isEmpty()) {
+            assertThat(service.select(SimulatedService.Slot::isOutdated)).as("the instances with old values").isEmpty();
+        }
+        if (step.state() == State.FAILED) {
+            assertThat(service.isValueBad).isTrue();
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package io.quarkiverse.raftconfig.fleet.restarts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Random;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
+import io.quarkiverse.raftconfig.fleet.restarts.ExitOrder.Kind;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance.Health;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
+
+/**
+ * The instances of a service and the members of its store, in virtual time, with a supervisor and with faults. Each process has
+ * the real {@link Departure}. Each order that takes effect is checked against what really runs.
+ */
+final class SimulatedService {
+
+    static final String NAME = "kiosk";
+    static final long OLD = 3;
+    static final long NEW = 4;
+    static final long DRAIN_MILLIS = 5_000;
+    static final long ORDER_MILLIS = 15_000;
+    private static final long ROLL_CALL_MILLIS = 4_000;
+
+    private static final ApplicationBuild STORE = new ApplicationBuild("store", "s", List.of("store"));
+
+    final Random random;
+    final List<Slot> slots = new ArrayList<>();
+    final boolean isValueBad;
+    long now;
+    int exits;
+    @Nullable
+    InstanceStart failedStart;
+    private final PriorityQueue<Event> events = new PriorityQueue<>(
+            Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
+    private long lastNumber;
+    private long faultAt = -1;
+    private long leaderlessUntil;
+
+    private record Event(long at, long number, Runnable action) {
+    }
+
+    /** A place in which the supervisor keeps one process running. */
+    final class Slot {
+        final boolean isMember;
+        ApplicationBuild build;
+        String name;
+        long process;
+        long startRevision = OLD;
+        /** Later than now while the process starts, or while there is none. */
+        long startedAt = -DRAIN_MILLIS;
+        long cutOffUntil;
+        Departure departure = new Departure(DRAIN_MILLIS, ORDER_MILLIS);
+
+        Slot(String name, ApplicationBuild build, boolean isMember) {
+            this.name = name;
+            this.build = build;
+            this.isMember = isMember;
+            this.process = ++lastNumber;
+        }
+
+        boolean runs() {
+            return startedAt <= now;
+        }
+
+        boolean isReachable() {
+            return runs() && cutOffUntil <= now;
+        }
+
+        boolean isOfService() {
+            return build.application().equals(NAME);
+        }
+
+        boolean isOutdated() {
+            return isOfService() && startRevision < NEW;
+        }
+
+        boolean getsRequests() {
+            return runs() && isOfService() && !departure.hasLeftLoadBalancer(now);
+        }
+
+        Instance answer() {
+            Departure.Position position = departure.position(now);
+            return new Instance(process, name, build, isMember, Support.SUPERVISED,
+                    now - startedAt < DRAIN_MILLIS ? Health.READY : Health.ESTABLISHED, startRevision,
+                    isOutdated() ? List.of("kiosk.zone") : List.of(), position.stage(), position.claim());
+        }
+
+        /** The process ends, and the supervisor starts another one. A follower gets a new name. */
+        void replace() {
+            process = ++lastNumber;
+            departure = new Departure(DRAIN_MILLIS, ORDER_MILLIS);
+            startRevision = NEW;
+            name = isMember ? name : "node-" + process;
+            long startMillis = 1_000 + random.nextInt(20_000);
+            startedAt = isValueBad && isOfService() ? Long.MAX_VALUE : now + startMillis;
+            if (startedAt == Long.MAX_VALUE) {
+                after(startMillis,
+                        () -> failedStart = new InstanceStart(process, build, name, NEW, now, 0, InstanceStart.Outcome.FAILED));
+            }
+        }
+    }
+
+    /** @param followers 0 for an embedded store */
+    SimulatedService(Random random, int members, int followers, boolean isValueBad) {
+        this.random = random;
+        this.isValueBad = isValueBad;
+        IntStream.range(0, members).forEach(i -> slots.add(new Slot("member-" + i, followers == 0 ? build(1) : STORE, true)));
+        IntStream.range(0, followers).forEach(i -> slots.add(new Slot("follower-" + i, build(1), false)));
+    }
+
+    private static ApplicationBuild build(int version) {
+        return new ApplicationBuild(NAME, "v" + version, List.of("prod"));
+    }
+
+    void after(long millis, Runnable action) {
+        events.add(new Event(now + millis, ++lastNumber, action));
+    }
+
+    void run() {
+        for (Event event = events.poll(); event != null; event = events.poll()) {
+            now = event.at;
+            event.action.run();
+        }
+    }
+
+    List<Slot> select(Predicate<Slot> which) {
+        return slots.stream().filter(which).toList();
+    }
+
+    Slot anyOf(List<Slot> candidates) {
+        return candidates.get(random.nextInt(candidates.size()));
+    }
+
+    void injectFault() {
+        Slot victim = anyOf(slots);
+        switch (random.nextInt(3)) {
+            case 0 -> victim.replace();
+            case 1 -> victim.cutOffUntil = now + random.nextInt(30_000);
+            default -> leaderlessUntil = now + random.nextInt(3_000);
+        }
+        faultAt = now;
+    }
+
+    /** As a StatefulSet does: replaces the next instance of the old build when all are ready. */
+    void rollOut(int attemptsLeft) {
+        List<Slot> old = select(it -> it.build.equals(build(1)));
+        if (!old.isEmpty() && select(it -> it.isOfService() && !it.getsRequests()).isEmpty()) {
+            old.get(0).build = build(2);
+            old.get(0).replace();
+            faultAt = now;
+        }
+        if (attemptsLeft > 0) {
+            after(2_000, () -> rollOut(attemptsLeft - 1));
+        }
+    }
+
+    /** Null if {@code member} can't make a linearizable read. */
+    RestartGroup.@Nullable Members confirmedMembers(Slot member) {
+        List<Slot> voters = select(it -> it.isMember);
+        long reachable = voters.stream().filter(Slot::isReachable).count();
+        SortedSet<String> names = voters.stream().map(it -> it.name).collect(Collectors.toCollection(TreeSet::new));
+        boolean hasLeader = member.isReachable() && now >= leaderlessUntil && 2 * reachable > voters.size();
+        return hasLeader ? new RestartGroup.Members(member.name, names, names, reachable == voters.size()) : null;
+    }
+
+    /**
+     * Each instance gets the call at another time, perhaps twice, and perhaps after its timeout.
+     *
+     * @param decidedAt when the roll call began on which the orders are based
+     */
+    void call(List<ExitOrder> orders, long decidedAt, Consumer<List<Instance>> result) {
+        List<Instance> answers = new ArrayList<>();
+        long slowest = 0;
+        for (Slot slot : select(Slot::isReachable)) {
+            long delay = random.nextInt(100) == 0 ? random.nextInt(12_000) : random.nextInt(300);
+            slowest = Math.max(slowest, Math.min(delay, ROLL_CALL_MILLIS));
+            if (delay >= ROLL_CALL_MILLIS && !slot.isMember) {
+                answers.add(Instance.absent("", slot.build, false, Support.SILENT));
+            }
+            after(delay, () -> {
+                if (slot.isReachable()) {
+                    orders.forEach(order -> obey(slot, order, decidedAt));
+                    answers.addAll(delay < ROLL_CALL_MILLIS ? List.of(slot.answer()) : List.of());
+                }
+            });
+            if (!orders.isEmpty() && random.nextInt(10) == 0) {
+                after(random.nextInt(30_000), () -> orders.forEach(order -> obey(slot, order, decidedAt)));
+            }
+        }
+        after(slowest, () -> result.accept(RollCalls.withoutDuplicates(answers)));
+    }
+
+    private void obey(Slot slot, ExitOrder order, long decidedAt) {
+        if (order.process() != slot.process || !slot.departure.obey(now, order)) {
+            return;
+        }
+        // No rule can foresee a fault that comes after the roll call.
+        if ((order.kind() == Kind.DRAIN || order.kind() == Kind.EXIT) && faultAt < decidedAt) {
+            assertThat(select(Slot::getsRequests)).as("the ready instances").isNotEmpty();
+            assertThat(select(it -> slot.isMember && it.isMember && it != slot && !it.getsRequests()))
+                    .as("the other members that are down").isEmpty();
+        }
+        if (order.kind() == Kind.EXIT) {
+            exits++;
+            after(random.nextInt(3_000), () -> {
+                if (slot.process == order.process()) {
+                    slot.replace();
+                }
+            });
+        }
+    }
+}
