@@ -44,8 +44,9 @@ final class ApproveCommand implements Runnable {
             context.confirm(ProposalReport.of(proposal), "Approve this in " + store.title() + "?");
         }
         Request request = write.addTo(context.request("POST", "proposals", id, "approval"), write.isDryRun);
-        Json response = store.send(trialOptions.addTo(request, write, context.terminal())).json();
+        StoreWrite approval = new StoreWrite(context, store);
+        Json response = approval.send(trialOptions.addTo(request, write, context.terminal()));
         // A proposal may have shared names too, so all names are shown as they are stored.
-        context.show(response, () -> context.writeReport(store, null).of(response));
+        approval.finish(response, () -> context.writeReport(store, null).of(response));
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +24,13 @@ import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.Response;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
 import io.quarkiverse.raftconfig.cli.client.StoreSettings;
-import io.quarkiverse.raftconfig.cli.report.ChangeUse;
+import io.quarkiverse.raftconfig.cli.report.OfferedCommands;
 import io.quarkiverse.raftconfig.cli.report.OwnNames;
 import io.quarkiverse.raftconfig.cli.report.Remedies;
 import io.quarkiverse.raftconfig.cli.report.RestartAdvice;
 import io.quarkiverse.raftconfig.cli.report.WriteReport;
+import io.quarkiverse.raftconfig.cli.restart.RestartContext;
+import io.quarkiverse.raftconfig.cli.restart.RestartSettings;
 import io.quarkiverse.raftconfig.cli.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -77,10 +80,12 @@ final class CommandContext {
 
     private final Terminal terminal;
     private final Map<String, String> environment;
-    private final List<StoreClient> stores = new ArrayList<>();
+    /** Each with its name or URLs, as the user has typed them; null for the default. */
+    private final Map<StoreClient, @Nullable String> stores = new HashMap<>();
     private @Nullable StoreClient store;
     private boolean hasReadInput;
-    private boolean awaitsAll;
+    private String commandName = "";
+    private @Nullable WriteOptions writeOptions;
     /** Why an instance may not use the change. Empty without {@code --await-all}. */
     private List<String> doubts = List.of();
     private Remedies remedies = new Remedies(Set.of(), "The request");
@@ -98,13 +103,23 @@ final class CommandContext {
     /** Called when the arguments are parsed. */
     void select(CommandSpec subcommand) {
         Object first = subcommand.positionalParameters().isEmpty() ? null : subcommand.positionalParameters().get(0).getValue();
+        commandName = subcommand.name();
         Set<String> options = new HashSet<>(subcommand.optionsMap().keySet());
         WriteOptions.of(subcommand).ifPresent(write -> {
-            write.requireKnownObjections();
-            awaitsAll = write.awaitsAll && !write.isDryRun;
+            write.check();
+            writeOptions = write;
             write.objections().forEach(it -> options.add("--accept=" + it.word()));
         });
         remedies = new Remedies(options, first instanceof Path file ? "The file " + file : "The value");
+    }
+
+    String commandName() {
+        return commandName;
+    }
+
+    /** Only for a command that writes properties. */
+    WriteOptions writeOptions() {
+        return Objects.requireNonNull(writeOptions);
     }
 
     Remedies remedies() {
@@ -129,12 +144,12 @@ final class CommandContext {
 
     private StoreClient open(@Nullable String name) {
         StoreClient opened = new StoreClient(new StoreSettings(name, environment), timeout(), terminal);
-        stores.add(opened);
+        stores.put(opened, name);
         return opened;
     }
 
     boolean hasWritten() {
-        return stores.stream().anyMatch(StoreClient::hasWritten);
+        return stores.keySet().stream().anyMatch(StoreClient::hasWritten);
     }
 
     private Duration timeout() {
@@ -179,12 +194,12 @@ final class CommandContext {
         return doubts;
     }
 
+    void setDoubts(List<String> doubts) {
+        this.doubts = doubts;
+    }
+
     /** @param result of the whole command */
     void show(Json result, Supplier<List<String>> forPeople) {
-        if (awaitsAll) {
-            doubts = ChangeUse.doubts(result,
-                    () -> ChangeUse.doubtsAboutStored(store().tryToRead(Request.get("applications")), application));
-        }
         if (printsJson) {
             terminal.printJson(result.toString());
         } else {
@@ -203,8 +218,17 @@ final class CommandContext {
 
     /** @param owner whose properties the report shows without their profile; null to show all names as they are stored */
     WriteReport writeReport(StoreClient written, @Nullable String owner) {
-        return new WriteReport(remedies, owner, written == store ? storeName : written.name(), new RestartAdvice(written),
-                false, List::of);
+        boolean restarts = writeOptions != null && writeOptions.willRestart();
+        return new WriteReport(remedies, owner, stores.get(written), restarts ? null : new RestartAdvice(written), false,
+                List::of);
+    }
+
+    OfferedCommands offeredCommands(StoreClient target) {
+        return new OfferedCommands(stores.get(target));
+    }
+
+    RestartContext restartContext(StoreClient target, RestartSettings settings) {
+        return new RestartContext(target, application, settings, offeredCommands(target), terminal, printsJson);
     }
 
     /**

@@ -35,8 +35,9 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
      * @param isConfirmed whether to write without a question
      */
     Json run(boolean isDryRun, boolean isConfirmed) {
-        Result result = isDryRun ? new Result(preview(), Json.MISSING) : write(isConfirmed);
-        context.show(result.response, () -> result.shown.isMissing() ? report.of(result.response)
+        StoreWrite write = new StoreWrite(context, store);
+        Result result = isDryRun ? new Result(preview(), Json.MISSING) : make(write, isConfirmed);
+        write.finish(result.response, () -> result.shown.isMissing() ? report.of(result.response)
                 : report.after(result.shown, result.response));
         return result.response;
     }
@@ -54,7 +55,7 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
         return completion.apply(store.send(request.apply(true).header("If-Match", "*")).json());
     }
 
-    private Result write(boolean isConfirmed) {
+    private Result make(StoreWrite write, boolean isConfirmed) {
         Json shown = Json.MISSING;
         long deadline = store.deadline();
         while (true) {
@@ -71,7 +72,7 @@ record ConfirmedWrite(CommandContext context, StoreClient store, @Nullable Strin
                 }
             }
             try {
-                return new Result(completion.apply(store.send(request.apply(false).ifMatch(revision)).json()), shown);
+                return new Result(completion.apply(write.send(request.apply(false).ifMatch(revision))), shown);
             } catch (CommandFailure failure) {
                 if (!failure.is("revision-mismatch") || System.nanoTime() - deadline > 0) {
                     throw failure;

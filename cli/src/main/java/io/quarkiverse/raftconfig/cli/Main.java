@@ -102,6 +102,7 @@ public final class Main {
         commands.put("history", HistoryCommand::new);
         commands.put("rollback", RollbackCommand::new);
         commands.put("undo", UndoCommand::new);
+        commands.put("restart", RestartCommand::new);
         commands.put("plans", PlansCommand::new);
         commands.put("cancel", CancelCommand::new);
         commands.put("watch", WatchCommand::new);

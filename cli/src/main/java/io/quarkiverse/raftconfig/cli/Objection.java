@@ -13,7 +13,8 @@ enum Objection {
     REFUSALS("More requests are refused during the trial, with a 4xx status."),
     LATENCY("Requests take much longer during the trial."),
     ERRORS("More errors are logged during the trial."),
-    UNREADABLE("A running application lacks the key for a secret. For administrators.");
+    UNREADABLE("A running application lacks the key for a secret. For administrators."),
+    DOWNTIME("With --restart: the application has only one instance, or the store only one voter.");
 
     /** Those that only a write with a trial can meet. */
     static final List<Objection> OF_TRIALS = List.of(UNJUDGED, FAILURES, REFUSALS, LATENCY, ERRORS);

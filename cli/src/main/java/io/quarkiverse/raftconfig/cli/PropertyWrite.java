@@ -22,11 +22,14 @@ final class PropertyWrite {
     }
 
     /** Rejects what can't be one write. */
-    static void check(List<String> names, PlanOptions plan) {
+    static void check(List<String> names, PlanOptions plan, WriteOptions write) {
         if (new HashSet<>(names).size() < names.size()) {
             throw CommandFailure.usage("A property is named twice. Name each one once.");
         } else if (names.size() > 1 && (plan.at != null || plan.until != null)) {
             throw CommandFailure.usage("--at and --for plan the change of one property. Leave them out, or name only one.");
+        } else if (plan.at != null && write.restarts) {
+            throw CommandFailure
+                    .usage("--restart can't wait for --at. Leave it out, and run raft-config restart at that time.");
         }
     }
 
@@ -43,8 +46,9 @@ final class PropertyWrite {
     }
 
     static void send(CommandContext context, List<String> names, Request request) {
-        Json response = context.store().send(request.prefer("intent=change")).json();
-        context.show(response, () -> context.writeReport(context.store()).of(
+        StoreWrite write = new StoreWrite(context, context.store());
+        Json response = write.send(request.prefer("intent=change"));
+        write.finish(response, () -> context.writeReport(context.store()).of(
                 names.size() == 1 ? withOldValue(context, names.get(0), response, response)
                         : withOldValues(context, names, response)));
     }

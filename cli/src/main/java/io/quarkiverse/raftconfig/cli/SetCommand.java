@@ -67,7 +67,7 @@ final class SetCommand implements Runnable {
             throw CommandFailure.usage("The value is missing. Add it after the name, or add --stdin or --secret.");
         }
         List<String> names = Stream.concat(Stream.of(name), further.names()).toList();
-        PropertyWrite.check(names, plan);
+        PropertyWrite.check(names, plan, change.write);
         String argument = isFromInput ? null : value;
         Request request = (further.isEmpty() ? ofOne(argument) : ofSeveral(argument)).with("secret",
                 isSecret || isNotSecret ? String.valueOf(isSecret) : null);

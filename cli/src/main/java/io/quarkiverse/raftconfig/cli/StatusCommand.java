@@ -25,7 +25,7 @@ final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         Json node = context.store().status();
         Json status = Json.EMPTY.with("node", node).with("members", members(node)).with("running", running(node));
-        context.show(status, () -> StatusReport.of(context.store().title(), context.storeName, status));
+        context.show(status, () -> StatusReport.of(context.store().title(), context.storeName, context.application, status));
         return (node.has("leader") || StatusReport.isFollower(node) ? ExitCode.DONE : ExitCode.NOT_REACHABLE).number();
     }
 

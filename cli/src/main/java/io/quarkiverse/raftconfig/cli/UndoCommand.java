@@ -55,19 +55,20 @@ final class UndoCommand implements Runnable {
     private void undo() {
         WriteReport report = context.writeReport(context.store());
         boolean asks = !change.write.isDryRun && !isConfirmed;
-        Json preview = asks ? send(true) : Json.MISSING;
+        Json preview = asks ? context.store().send(request(true)).json() : Json.MISSING;
         if (asks) {
             context.confirm(report.beforeQuestion(preview), "Make these changes in " + context.store().title() + "?");
         }
+        StoreWrite write = new StoreWrite(context, context.store());
         // Scripts may read succeeded and skipped, which the response to a transaction had.
-        Json response = send(change.write.isDryRun).with("succeeded", true).with("skipped", List.of());
-        context.show(response, () -> asks ? report.after(preview, response) : report.of(response));
+        Json response = write.send(request(change.write.isDryRun)).with("succeeded", true).with("skipped", List.of());
+        write.finish(response, () -> asks ? report.after(preview, response) : report.of(response));
     }
 
-    private Json send(boolean asDryRun) {
+    private Request request(boolean asDryRun) {
         Json whole = Json.EMPTY.with("revision", revision);
         Request request = context.request("POST", "undos").body(prefix == null ? whole : whole.with("prefix", prefix));
         // The route has no parameter "unknown", because an undo may restore a name that no application knows.
-        return context.store().send(change.addTo(request, asDryRun, context.terminal()).without("unknown")).json();
+        return change.addTo(request, asDryRun, context.terminal()).without("unknown");
     }
 }

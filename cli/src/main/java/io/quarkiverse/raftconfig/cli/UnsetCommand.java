@@ -35,7 +35,7 @@ final class UnsetCommand implements Runnable {
     @Override
     public void run() {
         List<String> names = Stream.concat(Stream.of(name), further.stream()).toList();
-        PropertyWrite.check(names, plan);
+        PropertyWrite.check(names, plan, change.write);
         Request request = plan.addTo(further.isEmpty() ? context.request("DELETE", "properties", name) : ofSeveral(names));
         PropertyWrite.send(context, names, change.addTo(request, change.write.isDryRun, context.terminal()));
     }

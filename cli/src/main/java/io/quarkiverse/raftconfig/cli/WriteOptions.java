@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.restart.RestartSettings;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
@@ -27,6 +29,12 @@ final class WriteOptions {
     @Option(names = "--await-all", description = "As --await, but exit with 7 unless all instances are known to use the change.")
     boolean awaitsAll;
 
+    @Option(names = "--restart", description = "Restart the instances that need it for the change, and wait until they are back.")
+    boolean restarts;
+
+    @Mixin
+    RestartOptions restartOptions = new RestartOptions();
+
     /** Like the other hidden options, this is the earlier spelling of a value of {@code --accept}. Scripts still use it. */
     @Option(names = "--force", hidden = true)
     boolean isForced;
@@ -35,7 +43,7 @@ final class WriteOptions {
     @Nullable
     String unreadable;
 
-    private final Set<Objection> objections = EnumSet.of(Objection.UNCHECKED, Objection.UNREADABLE);
+    private final Set<Objection> objections = EnumSet.of(Objection.UNCHECKED, Objection.UNREADABLE, Objection.DOWNTIME);
 
     /** @param more the objections that this command accepts, besides those of every write */
     WriteOptions(Objection... more) {
@@ -52,11 +60,23 @@ final class WriteOptions {
         return List.copyOf(objections);
     }
 
-    void requireKnownObjections() {
+    /** Rejects wrong options before the write is made. */
+    void check() {
         List<String> words = objections.stream().map(Objection::word).toList();
         if (!words.containsAll(accepted)) {
             throw CommandFailure.usage("For this command, --accept takes one or more of: " + String.join(",", words));
+        } else if (restartOptions.timeout != null && !restarts) {
+            throw CommandFailure.usage("--restart-timeout needs --restart.");
         }
+        restartSettings();
+    }
+
+    boolean willRestart() {
+        return restarts && !isDryRun;
+    }
+
+    RestartSettings restartSettings() {
+        return restartOptions.settings(accepts(Objection.DOWNTIME));
     }
 
     boolean accepts(Objection objection) {

@@ -26,7 +26,7 @@ final class FakeStore implements AutoCloseable {
 
     private final HttpServer server;
     private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
-    private final Map<String, Answer> byPath = new ConcurrentHashMap<>();
+    private final Map<String, Queue<Answer>> byPath = new ConcurrentHashMap<>();
     private final List<Received> requests = new CopyOnWriteArrayList<>();
 
     interface Answer {
@@ -64,8 +64,9 @@ final class FakeStore implements AutoCloseable {
                     exchange.getRequestURI().toString().replace("/raft-config/v1", ""), exchange.getRequestHeaders(),
                     new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
             exchange.getResponseHeaders().set("Raft-Config-Node", "a");
-            Answer fixed = byPath.get(exchange.getRequestURI().getRawPath().replace("/raft-config/v1", ""));
-            Objects.requireNonNull(fixed != null ? fixed : answers.size() > 1 ? answers.poll() : answers.peek()).send(exchange);
+            String path = exchange.getRequestURI().getRawPath().replace("/raft-config/v1", "");
+            Queue<Answer> queue = byPath.getOrDefault(path, answers);
+            Objects.requireNonNull(queue.size() > 1 ? queue.poll() : queue.peek()).send(exchange);
         }
     }
 
@@ -75,9 +76,9 @@ final class FakeStore implements AutoCloseable {
         answers.addAll(List.of(inOrder));
     }
 
-    /** Answers each request for {@code path} like this, outside of the order. */
-    void at(String path, Answer answer) {
-        byPath.put(path, answer);
+    /** Answers the requests for {@code path} in an order of their own. The last answer is repeated. */
+    void at(String path, Answer... inOrder) {
+        byPath.put(path, new ConcurrentLinkedQueue<>(List.of(inOrder)));
     }
 
     /** The requests that may change something. */

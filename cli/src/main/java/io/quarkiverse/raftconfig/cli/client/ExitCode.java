@@ -10,6 +10,7 @@ public enum ExitCode {
     NOT_FOUND(5, "The property, revision, proposal or token does not exist."),
     DIFFERENT(6, "With --exit-code: there are differences."),
     NOT_IN_USE(7, "With --await-all: stored, but not all instances are known to use it."),
+    NOT_RESTARTED(8, "A restart has not completed. A write with --restart is stored, or was undone."),
     BUG(70, "An error in this program.");
 
     private final int number;

@@ -87,6 +87,31 @@ public final class StoreClient {
         return Json.MISSING;
     }
 
+    /**
+     * Tries each address once, for a request that its caller repeats by itself.
+     *
+     * @throws CommandFailure with {@link ExitCode#NOT_REACHABLE} if a later attempt may succeed
+     */
+    public Response sendOnce(Request request) {
+        String reason = "";
+        for (int i = 0; i < addresses.size(); i++) {
+            try {
+                Response response = sendTo(addresses.get(current), request);
+                if (response.isSuccess()) {
+                    hasWritten |= request.changesStore();
+                    return response;
+                } else if (!isTemporary(response)) {
+                    throw rejected(request, response);
+                }
+                reason = response.isProblem() ? Response.messageOf(response.json()) : "HTTP status " + response.status();
+            } catch (IOException e) {
+                reason = String.valueOf(e.getMessage());
+            }
+            current = (current + 1) % addresses.size();
+        }
+        throw new CommandFailure(ExitCode.NOT_REACHABLE, reason);
+    }
+
     public Caller caller() {
         return new Caller(send(Caller.request()).json());
     }

@@ -37,8 +37,9 @@ public final class ChangeUse {
      *
      * @param applications the response of {@code GET /applications}
      * @param application null for all
+     * @param restarted the applications that the command has just restarted
      */
-    public static List<String> doubtsAboutStored(Json applications, @Nullable String application) {
+    public static List<String> doubtsAboutStored(Json applications, @Nullable String application, Set<String> restarted) {
         if (applications.isMissing()) {
             return List.of("The store has not reported which instances use the stored values");
         }
@@ -47,7 +48,7 @@ public final class ChangeUse {
             String name = running.text("name");
             if (application == null || application.equals(name)) {
                 for (Json build : running.list("builds")) {
-                    build.at("restartPending").texts("names")
+                    build.at("restartPending").texts("names").stream().filter(it -> !restarted.contains(name))
                             .forEach(it -> doubts.add(it + " in " + name + " needs a restart"));
                     build.list("failed")
                             .forEach(it -> doubts.add("In " + name + ", " + it.text("place") + " fails: " + it.text("reason")));
@@ -60,9 +61,10 @@ public final class ChangeUse {
     /**
      * Why an instance may not use the change; empty if all are known to use it.
      *
+     * @param restarted the applications that the command has just restarted. An empty name stands for that of the members
      * @param aboutStored for a write without changes, such as the second run of a pipeline. Its response reports no use
      */
-    public static List<String> doubts(Json response, Supplier<List<String>> aboutStored) {
+    public static List<String> doubts(Json response, Set<String> restarted, Supplier<List<String>> aboutStored) {
         if (response.has("proposal")) {
             return List.of("The change waits for its approval");
         }
@@ -91,7 +93,8 @@ public final class ChangeUse {
             }
             // Without other applications, the change itself has the usage by the application of the store.
             List<Json> usages = change.has("usedBy") ? change.list("usedBy") : List.of(change);
-            usages.stream().filter(it -> !it.has("inactiveProfile")).flatMap(it -> doubtsAbout(change, it)).distinct()
+            usages.stream().filter(it -> !it.has("inactiveProfile")).flatMap(it -> doubtsAbout(change, it, restarted))
+                    .distinct()
                     .forEach(doubts::add);
         }
         if (Stream.concat(response.list("plans").stream(), changes.stream().map(it -> it.at("planned")))
@@ -101,18 +104,19 @@ public final class ChangeUse {
         return doubts;
     }
 
-    private static Stream<String> doubtsAbout(Json change, Json usage) {
+    private static Stream<String> doubtsAbout(Json change, Json usage, Set<String> restarted) {
         String subject = change.text("name") + (usage.has("application") ? " in " + usage.text("application") : "");
         if (usage.has("shadowedBy")) {
             return Stream.of(subject + " is overridden");
         } else if (usage.has("ignoredBy")) {
             return Stream.of(subject + " is ignored by a bean that is created before the store is read");
         }
-        return usage.has("keptBy") || usage.text("effect").equals("restart") ? Stream.of(subject + " needs a restart")
+        boolean needsRestart = usage.has("keptBy") || usage.text("effect").equals("restart");
+        return needsRestart && !restarted.contains(usage.text("application")) ? Stream.of(subject + " needs a restart")
                 : Stream.empty();
     }
 
-    private static boolean beginsLater(Json plan) {
+    static boolean beginsLater(Json plan) {
         return plan.text("kind").equals("BEGIN") && (!plan.has("event") || plan.text("event").equals("PLANNED"));
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cli.client.Json;
 
 /** Shows the failed starts of one application, what has changed since its last good start, and how to roll that back. */
-final class FailedStartsReport {
+public final class FailedStartsReport {
     private static final int CHANGES_MAX = 10;
 
     private FailedStartsReport() {
@@ -21,7 +21,7 @@ final class FailedStartsReport {
         String application = failed.text("application");
         Json good = failed.at("lastGood");
         List<String> details = new ArrayList<>();
-        details.add(latest(starts.get(0), good));
+        details.add("The last one: " + latest(starts.get(0), good));
         if (failed.isTrue("changedSinceFailure")) {
             details.add("Its stored values have changed since then. To test them, start one new instance.");
         }
@@ -41,6 +41,21 @@ final class FailedStartsReport {
         return Stream.concat(Stream.of(summary), details.stream().map(it -> "  " + it)).toList();
     }
 
+    /** As {@link #of}, for the field {@code failedStart} of a restart. Empty if that is missing. */
+    public static List<String> withRemedies(Json failed, @Nullable String store) {
+        return failed.list("starts").isEmpty() ? List.of() : of(failed, store);
+    }
+
+    /** Only the instance, its outcome and the suspected properties, for a caller who knows the remedy. */
+    public static List<String> cause(Json failed) {
+        Json good = failed.at("lastGood");
+        List<String> lines = new ArrayList<>();
+        failed.list("starts").stream().limit(1).forEach(it -> lines.add(latest(it, good)));
+        failed.texts("missing").stream().limit(CHANGES_MAX).forEach(it -> lines.add("It had no value for " + it + "."));
+        lines.addAll(good.isMissing() ? List.of() : changes(good));
+        return lines.stream().map(it -> "  " + it).toList();
+    }
+
     private static String latest(Json start, Json good) {
         String outcome = switch (start.text("outcome")) {
             case "exited" -> "ended by itself soon after its start";
@@ -48,7 +63,7 @@ final class FailedStartsReport {
             default -> "did not start";
         };
         boolean isOtherBuild = !good.isMissing() && !good.text("build").equals(start.text("build"));
-        return "The last one: " + start.text("node") + " " + outcome + ", with revision " + start.text("revision") + "."
+        return start.text("node") + " " + outcome + ", with revision " + start.text("revision") + "."
                 + (isOtherBuild ? " Its build " + start.text("build") + " is not the one that last started well." : "");
     }
 

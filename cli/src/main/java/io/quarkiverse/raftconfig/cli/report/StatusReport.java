@@ -15,8 +15,11 @@ public final class StatusReport {
     private StatusReport() {
     }
 
-    /** @param storeOption the value of {@code --store}, for the commands that it suggests; null if it was not given */
-    public static List<String> of(String store, @Nullable String storeOption, Json status) {
+    /**
+     * @param storeOption the value of {@code --store}, for the commands that it suggests; null if it was not given
+     * @param selected the same for {@code --app}
+     */
+    public static List<String> of(String store, @Nullable String storeOption, @Nullable String selected, Json status) {
         Json node = status.at("node");
         List<String> lines = new ArrayList<>();
         lines.add("Store " + store + ". " + summary(node));
@@ -38,7 +41,7 @@ public final class StatusReport {
             lines.add("");
             lines.addAll(FailedStartsReport.of(failed, storeOption));
         }
-        List<String> problems = problems(status);
+        List<String> problems = problems(status, new OfferedCommands(storeOption), selected);
         add(lines, problems.stream().map(it -> "! " + it).toList(), problems);
         return lines;
     }
@@ -87,7 +90,7 @@ public final class StatusReport {
         }
     }
 
-    private static List<String> problems(Json status) {
+    private static List<String> problems(Json status, OfferedCommands commands, @Nullable String selected) {
         List<String> problems = new ArrayList<>();
         for (Json member : status.list("members").isEmpty() ? List.of(status.at("node")) : status.list("members")) {
             Stream.of("problem", "degraded", "waitingFor", "wayOut").filter(member::has)
@@ -124,7 +127,10 @@ public final class StatusReport {
                 build.texts("warnings").forEach(it -> problems.add(name + it));
                 List<String> pending = build.at("restartPending").texts("names");
                 if (!pending.isEmpty() && !failsToStart) {
-                    problems.add(name + "needs a restart for " + String.join(", ", pending));
+                    String option = selected != null ? selected
+                            : new RunningApplications(status.at("node"), running).option(application.text("name"));
+                    problems.add(
+                            name + "needs a restart for " + String.join(", ", pending) + ". Run: " + commands.restart(option));
                 }
             }
         }

@@ -19,11 +19,13 @@ import io.quarkiverse.raftconfig.cli.client.Json;
  *
  * @param application of {@code --app}; null to show names as they are stored
  * @param store as the user has named it; null for the default
+ * @param restartAdvice null if the user has asked for the restart
  * @param endsWithRestOfFile whether one last list has all that the store has not taken from a file, whatever the reason
  * @param resolvedProfiles returns the profiles that {@code --profile} would resolve, the strongest last; none if that does not
  *        help
  */
-public record WriteReport(Remedies remedies, @Nullable String application, @Nullable String store, RestartAdvice restartAdvice,
+public record WriteReport(Remedies remedies, @Nullable String application, @Nullable String store,
+        @Nullable RestartAdvice restartAdvice,
         boolean endsWithRestOfFile, Supplier<List<String>> resolvedProfiles) {
 
     /** All applications read these profiles. */
@@ -133,7 +135,7 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
         report.add("Plans", response.list("plans"),
                 it -> (it.text("event").equals("PLANNED") ? "+ " : "- ") + ChangeLines.plan(it));
         report.add("Changes", listsChanges ? changes : List.of(), ChangeLines::of);
-        report.warn("Why a restart is needed", restartAdvice.of(changes(stored)));
+        report.warn("Why a restart is needed", restartAdvice == null ? List.of() : restartAdvice.of(changes(stored)));
         report.add("Tried on", Stream.concat(
                 response.at("trial").list("instances").stream()
                         .map(it -> "= " + it.text("application") + " on " + it.text("node") + ": " + it.text("text")),

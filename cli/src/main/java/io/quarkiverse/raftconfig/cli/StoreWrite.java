@@ -1,0 +1,81 @@
+package io.quarkiverse.raftconfig.cli;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.client.StoreClient;
+import io.quarkiverse.raftconfig.cli.report.ChangeUse;
+import io.quarkiverse.raftconfig.cli.report.RestartReport;
+import io.quarkiverse.raftconfig.cli.report.RunningApplications;
+import io.quarkiverse.raftconfig.cli.report.WrittenChanges;
+import io.quarkiverse.raftconfig.cli.restart.RestartAfterWrite;
+import io.quarkiverse.raftconfig.cli.restart.RestartOutcome;
+
+/**
+ * Sends a write of properties and shows its response. It also does what {@code --restart} and {@code --await-all} add to it.
+ */
+final class StoreWrite {
+
+    /** An undo or a rollback may have ended an incident, and an approval has the consent of two people. */
+    private static final Set<String> UNDONE_AFTER_FAILED_START = Set.of("set", "unset", "apply", "import", "promote");
+
+    private final CommandContext context;
+    private final StoreClient store;
+    private final WriteOptions options;
+    /** Null until a write with {@code --restart} is sent. */
+    private @Nullable RunningApplications before;
+
+    StoreWrite(CommandContext context, StoreClient store) {
+        this.context = context;
+        this.store = store;
+        this.options = context.writeOptions();
+    }
+
+    Json send(Request request) {
+        if (options.willRestart()) {
+            before = RunningApplications.tryToRead(store);
+        }
+        return store.send(request).json();
+    }
+
+    /** @param response to the write, or to the dry run that has found nothing to write */
+    void finish(Json response, Supplier<List<String>> forPeople) {
+        RestartOutcome outcome = RestartOutcome.NONE;
+        if (options.willRestart()) {
+            outcome = showAndRestart(response, forPeople);
+        } else {
+            context.show(response, () -> Stream.concat(forPeople.get().stream(), offer(response).stream()).toList());
+        }
+        if (options.awaitsAll && !options.isDryRun) {
+            Set<String> restarted = outcome.restarted();
+            context.setDoubts(ChangeUse.doubts(response, restarted, () -> ChangeUse
+                    .doubtsAboutStored(store.tryToRead(Request.get("applications")), context.application, restarted)));
+        }
+    }
+
+    private RestartOutcome showAndRestart(Json response, Supplier<List<String>> forPeople) {
+        if (!context.printsJson) {
+            List<String> report = forPeople.get();
+            context.terminal().print(report);
+            context.terminal().print(report.size() > 1 ? List.of("") : List.of());
+        }
+        RestartOutcome outcome = new RestartAfterWrite(context.restartContext(store, options.restartSettings()),
+                before != null ? before : RunningApplications.tryToRead(store), response,
+                before != null && UNDONE_AFTER_FAILED_START.contains(context.commandName())).run();
+        context.show(outcome.json().isMissing() ? response : response.with("restart", outcome.json()), List::of);
+        outcome.requireSuccess();
+        return outcome;
+    }
+
+    private List<String> offer(Json response) {
+        // After a rejection by a bean, the report offers the undo, and a restart would probably fail.
+        return options.isDryRun || !response.list("rejectedBy").isEmpty() ? List.of()
+                : RestartReport.offer(new WrittenChanges(response).applicationsToRestart(), context.offeredCommands(store));
+    }
+}

@@ -1,0 +1,114 @@
+package io.quarkiverse.raftconfig.cli.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.terminal.Table;
+
+/** Shows the responses of {@code POST /restarts}. */
+public final class RestartReport {
+
+    private RestartReport() {
+    }
+
+    /** The waiting names and the instances. */
+    public static List<String> preview(Json response) {
+        List<String> names = response.texts("names");
+        Table table = new Table("INSTANCE", "KIND", "READY", "RESTART");
+        response.list("instances").forEach(it -> table.add(it.text("node").isEmpty() ? "(unknown)" : it.text("node"),
+                it.isTrue("member") ? "member" : "follower", it.isTrue("ready") ? "yes" : "no", restart(it)));
+        response.texts("away").stream()
+                .filter(node -> response.list("instances").stream().noneMatch(it -> it.text("node").equals(node)))
+                .forEach(node -> table.add(node, "", "no", "in progress"));
+        List<String> lines = new ArrayList<>();
+        if (!names.isEmpty()) {
+            lines.addAll(
+                    List.of(response.text("application") + " waits for a restart for " + String.join(", ", names) + ".", ""));
+        }
+        lines.addAll(table.lines());
+        return lines;
+    }
+
+    private static String restart(Json instance) {
+        String need = instance.isTrue("needsRestart") ? "needed" : "not needed";
+        return switch (instance.text("status")) {
+            case "running", "" -> need;
+            case "leaving" -> "in progress";
+            case "unsupervised" -> instance.isTrue("needsRestart") ? "by hand: it is not supervised" : need;
+            case "pinned" -> "by hand: it has startup.values";
+            case "earlier-version" -> "by hand: it has an earlier version";
+            case "silent" -> "not known: it has not answered";
+            default -> need + " (" + instance.text("status") + ")";
+        };
+    }
+
+    /** Such as "3 instances of kiosk". */
+    public static String subject(Json response) {
+        long count = response.list("instances").stream().filter(it -> it.isTrue("needsRestart")).count();
+        return (count == 0 ? "the instances" : ValueFormat.count(count, "instance")) + " of " + response.text("application");
+    }
+
+    public static List<String> returned(Json response) {
+        return response.list("returned").stream().map(it -> "  " + it.text("node") + " is ready again, after "
+                + Math.round(it.number("afterMillis", 0) / 1000.0) + " s").toList();
+    }
+
+    public static String done(Json response) {
+        int count = response.list("instances").size();
+        return (count == 1 ? "The only instance uses" : "All " + count + " instances use") + " revision "
+                + response.text("revision") + ".";
+    }
+
+    /**
+     * How to start a single member whose value stops its start. Empty unless the restart would take such a member.
+     *
+     * @param goodRevision with which the member runs; null if it is not known
+     */
+    public static List<String> wayBack(Json response, @Nullable Long goodRevision) {
+        List<Json> members = response.list("instances").stream().filter(it -> it.isTrue("member")).toList();
+        if (members.size() != 1 || !members.get(0).isTrue("needsRestart")) {
+            return List.of();
+        }
+        return List.of(
+                "! " + members.get(0).text("node")
+                        + " is the only member. If a value stops its start, no store is left to undo it.",
+                "  In that case, start it with QUARKUS_RAFT_CONFIG_STARTUP_VALUES="
+                        + Objects.requireNonNullElse(goodRevision, "none") + " (quarkus.raft-config.startup.values),",
+                "  take the change back, and start it again without that variable.");
+    }
+
+    /**
+     * Why a restart has not completed, and how to go on.
+     *
+     * @param restart the command that goes on with it
+     */
+    public static List<String> stopped(Json result, String restart) {
+        String subject = "restart of " + result.text("application");
+        String detail = result.text("detail");
+        Stream<String> lines = switch (result.text("state")) {
+            case "failed" -> Stream.of("The " + subject + " has stopped, because a start has failed.",
+                    result.has("failedStart") ? "" : detail);
+            case "timed-out" -> Stream.of("The " + subject + " has timed out.", detail, "To try again: " + restart);
+            case "needs-downtime" -> Stream.of(detail, "To restart it anyway: " + restart + " --accept downtime");
+            case "unknown" -> Stream.of("The result of the " + subject + " is not known.", detail,
+                    "To find out, and to go on: " + restart);
+            default -> Stream.of("The " + subject + " has not completed.", detail);
+        };
+        return lines.filter(it -> !it.isEmpty()).toList();
+    }
+
+    /** The lines that end the report of a write. They offer to restart {@code applications}, and are empty for none. */
+    public static List<String> offer(List<String> applications, OfferedCommands commands) {
+        if (applications.size() > 1) {
+            return List.of("", "To list the applications to restart: " + commands.restart(null) + " --dry-run");
+        }
+        return applications.stream()
+                .flatMap(it -> Stream.of("", "To restart now: " + commands.restart(it.isEmpty() ? null : it)))
+                .toList();
+    }
+}

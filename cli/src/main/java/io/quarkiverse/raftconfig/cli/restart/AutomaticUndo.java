@@ -1,0 +1,135 @@
+package io.quarkiverse.raftconfig.cli.restart;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
+import io.quarkiverse.raftconfig.cli.client.ExitCode;
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.report.FailedStartsReport;
+
+/**
+ * Undoes a write whose value has stopped the first start, or says why it stays. It is an ordinary undo with the rights of the
+ * caller, so the store rejects it if somebody has changed one of the properties since.
+ */
+final class AutomaticUndo {
+
+    /** The ends after which a user may expect an undo. */
+    private static final Set<String> SUSPICIOUS = Set.of("failed", "timed-out", "unknown");
+
+    private final RestartContext context;
+    private final UndoConditions conditions;
+    private final boolean isAllowed;
+    private final String revision;
+    /** For {@code --app}, which makes the store reject the undo of a revision with other names. */
+    private final @Nullable String owner;
+
+    /** @param isAllowed false for a kind of write that is never undone unasked */
+    AutomaticUndo(RestartContext context, UndoConditions conditions, boolean isAllowed) {
+        this.context = context;
+        this.conditions = conditions;
+        this.isAllowed = isAllowed;
+        this.revision = conditions.revision();
+        String application = context.application();
+        this.owner = application != null && conditions.isOwnedBy(application) ? application : null;
+    }
+
+    /** @param json the field {@code undo} of the output */
+    private record Undo(Json json, List<String> lines) {
+    }
+
+    /**
+     * @param result the last response of a restart that has not completed
+     * @param explanation of that end
+     */
+    RestartOutcome after(Json result, List<String> explanation) {
+        Optional<String> obstacle = obstacle(result);
+        Undo undo = obstacle.isPresent() ? notMade(result, obstacle.get()) : undo(result);
+        boolean isOnlySuspect = conditions.hasChangedValues() && conditions.otherCause().isEmpty();
+        Json failedStart = result.at("failedStart");
+        List<String> lines = new ArrayList<>(explanation);
+        lines.addAll(isOnlySuspect ? FailedStartsReport.cause(failedStart)
+                : FailedStartsReport.withRemedies(failedStart, context.commands().store()));
+        if (!failedStart.isMissing() && !failedStart.has("lastGood") && !conditions.waitingNames().isEmpty()) {
+            // Without a good start to compare with, the store names no suspects.
+            lines.add("  It was restarted for " + String.join(", ", conditions.waitingNames()) + ".");
+        }
+        lines.addAll(undo.lines);
+        return RestartOutcome.failed(result.with("undo", undo.json), lines);
+    }
+
+    private Optional<String> obstacle(Json result) {
+        if (!conditions.hasChangedValues()) {
+            return Optional.of("the write has changed no value");
+        } else if (result.text("state").equals("unknown")) {
+            return Optional.of("the result of the restart is not known");
+        } else if (!result.text("state").equals("failed")) {
+            return Optional.of("no instance has reported a failed start");
+        } else if (!result.isTrue("firstStartFailed")) {
+            return Optional.of("it is not known to have stopped the first start");
+        } else if (!isAllowed) {
+            return Optional.of("the command never undoes an undo, a rollback or an approval by itself");
+        }
+        return conditions.otherCause().or(conditions::harm);
+    }
+
+    private Undo notMade(Json result, String reason) {
+        Json json = Json.EMPTY.with("state", "not-made").with("reason", reason);
+        if (!conditions.hasChangedValues()) {
+            return new Undo(json, List.of());
+        }
+        return offering(json, SUSPICIOUS.contains(result.text("state")) ? notUndone(reason + ".")
+                : "Revision " + revision + " stays stored.");
+    }
+
+    private Undo undo(Json result) {
+        Json response;
+        try {
+            response = context.store().send(request()).json();
+        } catch (CommandFailure failure) {
+            return failed(failure);
+        }
+        if (response.has("proposal")) {
+            return offering(Json.EMPTY.with("state", "proposed").with("response", response),
+                    "Revision " + revision + " is not undone yet, because a second person must approve the undo: "
+                            + context.commands().approve(response.at("proposal").text("revision")));
+        }
+        String instance = result.at("failedStart").list("starts").stream().map(it -> it.text("node")).findFirst()
+                .orElse("The instance");
+        return new Undo(Json.EMPTY.with("state", "undone").with("response", response),
+                List.of("Revision " + response.text("revision") + " has undone revision " + revision + ". " + instance
+                        + " comes back by itself, with the earlier values."));
+    }
+
+    /**
+     * Unlike other writes, it leaves {@code unchecked} to the store, because an instance that fails to start checks nothing.
+     */
+    private Request request() {
+        return new Request("POST", "undos").with("application", owner).with("comment", "The first start has failed")
+                .idempotent().body(Json.EMPTY.with("revision", Long.valueOf(revision)));
+    }
+
+    private Undo failed(CommandFailure failure) {
+        String reason = RestartSteps.reason(failure);
+        if (failure.exitCode() == ExitCode.OUTCOME_UNKNOWN) {
+            return offering(Json.EMPTY.with("state", "unknown").with("reason", reason), "It is not known whether revision "
+                    + revision + " was undone. To check, run: " + context.commands().history(owner));
+        }
+        return offering(Json.EMPTY.with("state", "rejected").with("reason", reason).with("response", failure.problem()),
+                notUndone("the undo has failed: " + reason));
+    }
+
+    private String notUndone(String reason) {
+        return "Revision " + revision + " was not undone, because " + reason;
+    }
+
+    private Undo offering(Json json, String line) {
+        String command = context.commands().undo(revision, owner);
+        return new Undo(json.with("command", command), List.of(line, "To take it back: " + command));
+    }
+}

@@ -1,0 +1,110 @@
+package io.quarkiverse.raftconfig.cli.restart;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.quarkiverse.raftconfig.cli.client.Json;
+import io.quarkiverse.raftconfig.cli.client.Request;
+import io.quarkiverse.raftconfig.cli.client.StoreClient;
+import io.quarkiverse.raftconfig.cli.report.OwnNames;
+import io.quarkiverse.raftconfig.cli.report.RunningApplications;
+import io.quarkiverse.raftconfig.cli.report.WrittenChanges;
+
+/**
+ * Whether a write is the only possible cause of a failed start, and whether its undo can do harm. What is not known counts
+ * against the undo. Each reason completes the sentence "It was not undone, because".
+ */
+final class UndoConditions {
+
+    /** The store lists no more waiting names than this. */
+    private static final int NAMES_MAX = 100;
+
+    private final WrittenChanges written;
+    private final String application;
+    private final RunningApplications before;
+    private final Set<String> waitingNames;
+    /** The changes as the history has them. Only these show that a removed or overwritten value was a secret. */
+    private final List<Json> recorded;
+
+    /** @param waitingNames the properties for which an instance has waited during the restart, without profiles */
+    UndoConditions(StoreClient store, WrittenChanges written, String application, RunningApplications before,
+            Set<String> waitingNames) {
+        this.written = written;
+        this.application = application;
+        this.before = before;
+        this.waitingNames = waitingNames;
+        this.recorded = written.made().isEmpty() ? List.of()
+                : store.tryToRead(Request.get("revisions", revision())).list("changes");
+    }
+
+    String revision() {
+        return written.response().text("revision");
+    }
+
+    Set<String> waitingNames() {
+        return waitingNames;
+    }
+
+    /** If not, the revision may be that of somebody else, and its undo would not help. */
+    boolean hasChangedValues() {
+        boolean hasSameValues = !recorded.isEmpty() && recorded.stream()
+                .allMatch(it -> it.has("old") && it.has("value") && it.text("old").equals(it.text("value")));
+        return !written.made().isEmpty() && !hasSameValues;
+    }
+
+    boolean isOwnedBy(String owner) {
+        return names().allMatch(it -> it.startsWith("%" + owner + "."));
+    }
+
+    /** Why another change may have stopped the start. */
+    Optional<String> otherCause() {
+        if (before.waiting().contains(application)) {
+            return Optional.of("values were already waiting for a restart before it");
+        } else if (!before.isComplete() || !before.runs(application) || waitingNames.size() >= NAMES_MAX) {
+            return Optional.of("it is not known whether other values were waiting for a restart");
+        }
+        Set<String> own = names().map(OwnNames::withoutProfile).collect(Collectors.toSet());
+        return waitingNames.stream().filter(it -> !own.contains(it)).findFirst().map(it -> it + " also waits for a restart");
+    }
+
+    /** Why the undo may do harm. */
+    Optional<String> harm() {
+        return secret().or(this::otherUsers);
+    }
+
+    /** The old secret may have been withdrawn. */
+    private Optional<String> secret() {
+        Optional<String> secret = Stream.concat(written.made().stream(), recorded.stream())
+                .filter(it -> it.has("masked") || it.has("oldMasked") || it.has("revealed")).findFirst()
+                .map(it -> OwnNames.withoutProfile(it.text("name")) + " is or was a secret");
+        Set<String> known = recorded.stream().map(it -> it.text("name")).collect(Collectors.toSet());
+        return secret.isPresent() || names().allMatch(known::contains) ? secret
+                : Optional.of("it is not known whether it has changed a secret");
+    }
+
+    private Optional<String> otherUsers() {
+        boolean hasSilentUser = Stream.of("unchecked", "partlyChecked").flatMap(it -> written.response().texts(it).stream())
+                .anyMatch(it -> !it.equals(application));
+        if (hasSilentUser) {
+            return Optional.of("other applications use or may use its values");
+        }
+        return written.made().stream().filter(this::mayHaveOtherUsers).findFirst()
+                .map(it -> "other applications use or may use " + it.text("name"));
+    }
+
+    private boolean mayHaveOtherUsers(Json change) {
+        if (change.list("usedBy").stream().anyMatch(it -> !it.text("application").equals(application))) {
+            return true;
+        }
+        // Once another application follows an embedded store, its names are as shared as those of any other store.
+        boolean isOnlyApplication = before.option(application) == null;
+        return !isOnlyApplication && !change.text("name").startsWith("%" + application + ".");
+    }
+
+    private Stream<String> names() {
+        return written.made().stream().map(it -> it.text("name"));
+    }
+}
