@@ -25,7 +25,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quarkiverse.raftconfig.it.Ports;
 
 /**
- * A guided tour: a shop and a service that follows it get a good value, reject two bad ones, and lose their leader. Started by
+ * A guided tour: a shop and a service that follows it get good values, reject bad ones, restart, and lose their leader. Started
+ * by
  * {@code ./demo}.
  */
 public final class Demo {
@@ -67,7 +68,8 @@ public final class Demo {
         }
         Path app = Path.of(System.getProperty("demo.app"));
         Path directory = Path.of(System.getProperty("demo.directory"));
-        try (Cluster cluster = Cluster.of(app, directory, JVM, httpPorts(port), Ports.free(REPLICAS), Map.of())) {
+        try (Cluster cluster = Cluster.of(app, directory, JVM, httpPorts(port), Ports.free(REPLICAS),
+                Map.of(SETTING + "restart.supervised", "true", SETTING + "restart.drain-time", "1s"))) {
             List<Replica> orders = orders(cluster, Path.of(System.getProperty("demo.orders")), directory);
             try {
                 new Demo(cluster, orders).run(exit);
@@ -136,6 +138,7 @@ public final class Demo {
         rejectATypo();
         tryAWrongAddress();
         rollOutAFeature();
+        restartForNewValues();
         Replica killed = killTheLeader();
         if (exit) {
             orders.forEach(Replica::close);
@@ -239,9 +242,25 @@ public final class Demo {
                 .collect(Collectors.joining());
     }
 
+    private void restartForNewValues() {
+        title("6  A value that the shop reads only at its start takes a restart, one replica at a time");
+        command("set seller.currency CHF --restart", 0);
+        cluster.replicas().forEach(it -> print("%-8s  two cups cost %s", it.id(), quote(it)));
+
+        title("7  A value with which the shop can't start reaches one replica, and is undone");
+        command("set catalog.fees.express.percent 120 --and catalog.fees.express.label=Express --restart", 8);
+        print("all three replicas are ready again");
+    }
+
+    private void command(String arguments, int expectedExitCode) {
+        print("$ raft-config %s", arguments);
+        new DemoCommand(Path.of(System.getProperty("demo.command")), cluster).run(arguments, expectedExitCode,
+                line -> print("%s", line));
+    }
+
     private Replica killTheLeader() {
         Replica leader = cluster.awaitLeader(Cluster.START_TIMEOUT);
-        title("6  kill -9 " + leader.handle().pid() + ", the leader " + leader.id());
+        title("8  kill -9 " + leader.handle().pid() + ", the leader " + leader.id());
         Cluster.Takeover takeover = cluster.killAndWrite(leader, DISCOUNT, "25");
         print("PUT %s = 25   is acknowledged %s after the kill; %s leads now", DISCOUNT, millis(takeover.firstAck()),
                 cluster.awaitLeader(Cluster.START_TIMEOUT).id());

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.cluster;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -8,13 +9,20 @@ public final class Orphans {
     private static final Set<Process> STARTED = ConcurrentHashMap.newKeySet();
 
     static {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> STARTED.forEach(Process::destroyForcibly), "end-replicas"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> STARTED.forEach(Orphans::kill), "end-replicas"));
     }
 
     public static Process watch(Process process) {
         STARTED.add(process);
         var unused = process.onExit().thenAccept(STARTED::remove);
         return process;
+    }
+
+    /** With its children, which a loop of the shell has. */
+    static void kill(Process process) {
+        List<ProcessHandle> children = process.descendants().toList();
+        process.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
     }
 
     private Orphans() {

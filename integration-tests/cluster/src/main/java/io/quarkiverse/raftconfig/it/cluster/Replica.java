@@ -53,6 +53,7 @@ public final class Replica implements AutoCloseable {
     private final Map<String, String> settings;
     private final URI uri;
     private Path app;
+    private boolean isSupervised;
     private volatile @Nullable Process process;
 
     /**
@@ -86,6 +87,16 @@ public final class Replica implements AutoCloseable {
     /** From the next start on it runs this build of the application, on the same data. */
     public void useApp(Path app) {
         this.app = app;
+    }
+
+    /**
+     * From the next start on it runs in a loop of the shell, which starts it again if it fails, and logs each exit code. The
+     * store may then restart it. End it with {@link #kill}.
+     */
+    public void supervise() {
+        isSupervised = true;
+        set("quarkus.raft-config.restart.supervised", "true");
+        set("quarkus.raft-config.restart.drain-time", "2s");
     }
 
     /** From the next start on it has this setting. */
@@ -154,6 +165,9 @@ public final class Replica implements AutoCloseable {
             throw new IllegalStateException("replica " + id + " runs already");
         }
         var line = new ArrayList<String>();
+        if (isSupervised) {
+            line.addAll(List.of("sh", "-c", "until \"$@\"; do echo \"exit code $?\"; sleep 1; done", "supervisor"));
+        }
         if (isExecutable(app)) {
             line.add(app.toString());
             jvmOptions.stream().filter(ALSO_OF_EXECUTABLES).forEach(line::add);
@@ -193,7 +207,7 @@ public final class Replica implements AutoCloseable {
     public void kill() {
         Process current = process;
         if (current != null) {
-            current.destroyForcibly();
+            Orphans.kill(current);
             awaitExit(current);
         }
     }

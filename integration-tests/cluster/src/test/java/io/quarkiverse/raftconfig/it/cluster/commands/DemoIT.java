@@ -39,7 +39,9 @@ class DemoIT {
                 "3  A typo", "422", "must be a duration", "orders.Payments#timeout",
                 "4  A wrong address", "422", "requests fail", "never stored",
                 "5  A feature flag", "= 20%", "orders-2", "#", "= 50%", "orders-2", "#",
-                "6  kill -9", "leads now", "two cups cost 23.65 EUR", "orders-2  offers 25 % off",
+                "6  A value", "--restart", "All 3 instances use revision", "two cups cost 24.90 CHF",
+                "7  A value", "has failed to start", "all three replicas are ready again",
+                "8  kill -9", "leads now", "two cups cost 23.65 CHF", "orders-2  offers 25 % off",
                 "orders-2  /q/health: leader ",
                 "All replicas stopped.");
 
@@ -79,7 +81,7 @@ class DemoIT {
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         LongLimits.passTo(builder);
         Process process = Orphans.watch(builder.start());
-        if (!process.waitFor(5, TimeUnit.MINUTES)) {
+        if (!process.waitFor(10, TimeUnit.MINUTES)) {
             // Its shutdown hook ends the replicas.
             process.destroy();
             assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();

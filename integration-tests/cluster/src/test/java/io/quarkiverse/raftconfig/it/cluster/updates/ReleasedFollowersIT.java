@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
@@ -118,11 +120,25 @@ class ReleasedFollowersIT {
         for (Replica member : members) {
             update(member, ThreeReplicas.app());
             assertFullyChecked(applications);
+            assertRestartIsLeftToPeople("stock");
+            if (member != members.get(2)) {
+                assertRestartIsLeftToPeople("shop");
+            }
         }
         update(billing, current);
         assertFullyChecked(applications);
 
         assertNoLinkWasClosedAsMalformed();
+    }
+
+    /** An instance of the released version, or one that follows it, gets no roll call, and is not called done. */
+    private void assertRestartIsLeftToPeople(String application) {
+        soon().untilAsserted(() -> {
+            JsonNode step = first.member().ask(Cluster.START_TIMEOUT, "POST", API + "restarts?application=" + application, "{}",
+                    "Content-Type", "application/json").json();
+            assertThat(step.path("state").asText()).as("%s", step).isEqualTo("incomplete");
+            assertThat(step.path("detail").asText()).contains("earlier version", "by hand");
+        });
     }
 
     private boolean hasAllChecks() {

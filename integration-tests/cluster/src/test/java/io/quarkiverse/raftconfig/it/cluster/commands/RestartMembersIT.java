@@ -1,0 +1,106 @@
+package io.quarkiverse.raftconfig.it.cluster.commands;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.quarkiverse.raftconfig.it.cluster.Cluster;
+import io.quarkiverse.raftconfig.it.cluster.Replica;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.BalancedRequests;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.Shell;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.SteadyWrites;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.StoreMembers;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
+
+/** The command restarts the three replicas of an embedded store, each of which runs in a loop of the shell. */
+@Tag("processes")
+class RestartMembersIT {
+
+    private static final Cluster CLUSTER = Cluster.of(ThreeReplicas.app(), ThreeReplicas.directory(RestartMembersIT.class),
+            LongLimits.JVM, 3);
+    private static final List<Replica> REPLICAS = CLUSTER.replicas();
+
+    private final Shell shell;
+
+    RestartMembersIT(@TempDir Path home) {
+        shell = new Shell(home);
+        shell.set("RAFT_CONFIG_STORE", StoreMembers.urls(REPLICAS));
+    }
+
+    @BeforeAll
+    static void start() {
+        for (Replica replica : REPLICAS) {
+            replica.supervise();
+            replica.set("quarkus.raft-config.health.readiness", "once");
+        }
+        CLUSTER.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        CLUSTER.close();
+    }
+
+    @Test
+    void aGoodValueReachesAllAndNoRequestOrWriteFails() throws IOException {
+        // given requests and writes
+        long exitsBefore = count("exit code 75");
+        try (var requests = new BalancedRequests(REPLICAS, "/shop/quote"); var writes = SteadyWrites.through(REPLICAS)) {
+            // when a value that needs a restart is set, through the first address
+            String printed = shell.run("raft-config set seller.currency CHF --restart --await-all").success();
+
+            // then each replica has restarted once, and that of the command last
+            assertThat(printed).containsSubsequence("Restarting 3 instances of shop", "c is ready again", "b is ready again",
+                    "a is ready again", "All 3 instances use revision");
+            requests.assertNoneFailed();
+            writes.stop();
+            writes.assertNoErrors();
+            REPLICAS.forEach(writes::assertNothingLostAt);
+        }
+        assertThat(REPLICAS).allMatch(it -> it.get("/shop/config").json().path("currency").asText().equals("CHF"));
+        assertThat(count("exit code 75")).isEqualTo(exitsBefore + 3);
+        assertThat(count(" of shop for revision ")).as("lines of the audit log").isGreaterThanOrEqualTo(exitsBefore + 3);
+
+        // and a live value, or a second request, restarts nothing, and no start counts as failed
+        shell.run("raft-config set shop.banner Hello --restart\nraft-config restart --yes").success();
+        assertThat(count("exit code 75")).isEqualTo(exitsBefore + 3);
+        assertThat(REPLICAS.get(0).get("/raft-config/v1/applications").json().path("failedStarts").findValuesAsText("outcome"))
+                .doesNotContain("exited", "lost");
+    }
+
+    @Test
+    void aValueThatStopsTheStartReachesOneAndIsUndone() throws IOException {
+        long exitsBefore = count("exit code 75");
+        try (var requests = new BalancedRequests(REPLICAS, "/shop/quote")) {
+            // when
+            String printed = shell
+                    .run("raft-config set catalog.fees.express.percent 120 --and catalog.fees.express.label=Express --restart")
+                    .failure(8);
+
+            // then
+            assertThat(printed).contains("c has failed to start", "catalog.fees.express.percent");
+            shell.run("raft-config get catalog.fees.express.percent").failure(5);
+            REPLICAS.get(2).awaitReady(Cluster.START_TIMEOUT);
+            requests.assertNoneFailed();
+        }
+        assertThat(count("exit code 75")).isEqualTo(exitsBefore + 1);
+    }
+
+    private static long count(String text) throws IOException {
+        long count = 0;
+        for (Replica replica : REPLICAS) {
+            count += Files.readAllLines(replica.log()).stream().filter(it -> it.contains(text)).count();
+        }
+        return count;
+    }
+}
