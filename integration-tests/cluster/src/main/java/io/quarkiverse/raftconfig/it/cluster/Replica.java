@@ -166,7 +166,7 @@ public final class Replica implements AutoCloseable {
         }
         var line = new ArrayList<String>();
         if (isSupervised) {
-            line.addAll(List.of("sh", "-c", "until \"$@\"; do echo \"exit code $?\"; sleep 1; done", "supervisor"));
+            line.addAll(List.of("sh", "-c", "until \"$@\"; do echo \"$0: exit code $?\"; sleep 1; done", "supervisor"));
         }
         if (isExecutable(app)) {
             line.add(app.toString());

@@ -40,7 +40,7 @@ class DemoIT {
                 "4  A wrong address", "422", "requests fail", "never stored",
                 "5  A feature flag", "= 20%", "orders-2", "#", "= 50%", "orders-2", "#",
                 "6  A value", "--restart", "All 3 instances use revision", "two cups cost 24.90 CHF",
-                "7  A value", "has failed to start", "all three replicas are ready again",
+                "7  A value", "did not start", "has undone", "all three replicas are ready again",
                 "8  kill -9", "leads now", "two cups cost 23.65 CHF", "orders-2  offers 25 % off",
                 "orders-2  /q/health: leader ",
                 "All replicas stopped.");

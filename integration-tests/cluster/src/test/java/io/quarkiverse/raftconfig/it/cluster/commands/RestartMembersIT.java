@@ -29,6 +29,7 @@ class RestartMembersIT {
     private static final Cluster CLUSTER = Cluster.of(ThreeReplicas.app(), ThreeReplicas.directory(RestartMembersIT.class),
             LongLimits.JVM, 3);
     private static final List<Replica> REPLICAS = CLUSTER.replicas();
+    private static final String EXIT = "supervisor: exit code 75";
 
     private final Shell shell;
 
@@ -54,7 +55,7 @@ class RestartMembersIT {
     @Test
     void aGoodValueReachesAllAndNoRequestOrWriteFails() throws IOException {
         // given requests and writes
-        long exitsBefore = count("exit code 75");
+        long exitsBefore = count(EXIT);
         try (var requests = new BalancedRequests(REPLICAS, "/shop/quote"); var writes = SteadyWrites.through(REPLICAS)) {
             // when a value that needs a restart is set, through the first address
             String printed = shell.run("raft-config set seller.currency CHF --restart --await-all").success();
@@ -68,19 +69,19 @@ class RestartMembersIT {
             REPLICAS.forEach(writes::assertNothingLostAt);
         }
         assertThat(REPLICAS).allMatch(it -> it.get("/shop/config").json().path("currency").asText().equals("CHF"));
-        assertThat(count("exit code 75")).isEqualTo(exitsBefore + 3);
+        assertThat(count(EXIT)).isEqualTo(exitsBefore + 3);
         assertThat(count(" of shop for revision ")).as("lines of the audit log").isGreaterThanOrEqualTo(exitsBefore + 3);
 
         // and a live value, or a second request, restarts nothing, and no start counts as failed
         shell.run("raft-config set shop.banner Hello --restart\nraft-config restart --yes").success();
-        assertThat(count("exit code 75")).isEqualTo(exitsBefore + 3);
+        assertThat(count(EXIT)).isEqualTo(exitsBefore + 3);
         assertThat(REPLICAS.get(0).get("/raft-config/v1/applications").json().path("failedStarts").findValuesAsText("outcome"))
                 .doesNotContain("exited", "lost");
     }
 
     @Test
     void aValueThatStopsTheStartReachesOneAndIsUndone() throws IOException {
-        long exitsBefore = count("exit code 75");
+        long exitsBefore = count(EXIT);
         try (var requests = new BalancedRequests(REPLICAS, "/shop/quote")) {
             // when
             String printed = shell
@@ -88,12 +89,12 @@ class RestartMembersIT {
                     .failure(8);
 
             // then
-            assertThat(printed).contains("c has failed to start", "catalog.fees.express.percent");
+            assertThat(printed).contains("c did not start", "catalog.fees.express.percent");
             shell.run("raft-config get catalog.fees.express.percent").failure(5);
             REPLICAS.get(2).awaitReady(Cluster.START_TIMEOUT);
             requests.assertNoneFailed();
         }
-        assertThat(count("exit code 75")).isEqualTo(exitsBefore + 1);
+        assertThat(count(EXIT)).isEqualTo(exitsBefore + 1);
     }
 
     private static long count(String text) throws IOException {
