@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.cli;
 
 import static io.quarkiverse.raftconfig.cli.FakeStore.json;
 import static io.quarkiverse.raftconfig.cli.FakeStore.problem;
+import static io.quarkiverse.raftconfig.cli.RestartAnswers.FAILED_START;
 import static io.quarkiverse.raftconfig.cli.RestartAnswers.NEEDS_RESTART;
 import static io.quarkiverse.raftconfig.cli.RestartAnswers.OWN_NEEDS_RESTART;
 import static io.quarkiverse.raftconfig.cli.RestartAnswers.application;
@@ -130,6 +131,16 @@ class RestartOptionTest {
 
         store.at("/applications", applications(application("kiosk", "zone")));
         assertThat(user.run("rollback", "2", "--restart").success()).endsWith("All 3 instances use revision 4.\n");
+    }
+
+    @Test
+    void aWriteWithoutChangesDoesNotSucceedWhileTheOnlyInstanceFailsToStart() {
+        share(store);
+        store.at("/applications", json("{'applications':[],'failedStarts':[{'application':'kiosk'}]}"));
+        store.at("/restarts", step("failed", FAILED_START));
+        store.answer(json(UNCHANGED));
+
+        assertThat(user.run("rollback", "2", "--yes", "--restart", "--app", "kiosk").failure(8)).contains("did not start");
     }
 
     @Test

@@ -43,6 +43,12 @@ public record RunningApplications(Json node, Json census) {
         return census.list("applications").stream().anyMatch(it -> it.text("name").equals(application));
     }
 
+    /** Whether a start of {@code application} has failed with the values that are still stored. */
+    public boolean failsToStart(@Nullable String application) {
+        return census.list("failedStarts").stream()
+                .anyMatch(it -> it.text("application").equals(application) && !it.isTrue("changedSinceFailure"));
+    }
+
     /** The names of those with an instance that needs a restart, sorted. */
     public List<String> waiting() {
         return census.list("applications").stream()

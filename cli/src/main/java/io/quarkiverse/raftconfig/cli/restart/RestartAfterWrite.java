@@ -55,9 +55,11 @@ public final class RestartAfterWrite {
     private RestartOutcome restartWaiting() {
         RunningApplications now = RunningApplications.tryToRead(context.store());
         List<String> waiting = chosen(now.waiting());
+        // An instance that fails to start is not counted, so it does not wait either.
+        boolean isCertain = now.isComplete() && !written.hasUnknownEffect() && !now.failsToStart(context.application());
         if (!waiting.isEmpty()) {
             return restartOneOf(waiting);
-        } else if (now.isComplete() && !written.hasUnknownEffect()) {
+        } else if (isCertain) {
             return none("No instance waits for a restart.");
         } else if (context.application() != null) {
             return restart(context.application());
