@@ -127,6 +127,14 @@ class RestartCommandTest {
     }
 
     @Test
+    void theWayBackFromTheFirstRevisionIsAStartWithoutValues() {
+        store.answer(json("{" + NEEDS_RESTART + ",'revision':1}"));
+        store.at("/restarts", step("needs-downtime", SINGLE));
+
+        assertThat(user.run("set", "zone", "Paris", "--restart").out()).contains("STARTUP_VALUES=none ");
+    }
+
+    @Test
     void theWayBackComesBeforeTheQuestionAndOnlyForAMember() {
         store.at("/restarts", step("running", SINGLE + ",'next':'a'"));
         assertThat(user.run("restart", "--accept", "downtime").out()).contains("QUARKUS_RAFT_CONFIG_STARTUP_VALUES");

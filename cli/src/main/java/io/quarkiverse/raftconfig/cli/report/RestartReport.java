@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.cli.report;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -74,11 +73,13 @@ public final class RestartReport {
         if (members.size() != 1 || !members.get(0).isTrue("needsRestart")) {
             return List.of();
         }
+        // The setting rejects revision 0, which has no values.
+        String values = goodRevision == null || goodRevision == 0 ? "none" : goodRevision.toString();
         return List.of(
                 "! " + members.get(0).text("node")
                         + " is the only member. If a value stops its start, no store is left to undo it.",
                 "  In that case, start it with QUARKUS_RAFT_CONFIG_STARTUP_VALUES="
-                        + Objects.requireNonNullElse(goodRevision, "none") + " (quarkus.raft-config.startup.values),",
+                        + values + " (quarkus.raft-config.startup.values),",
                 "  take the change back, and start it again without that variable.");
     }
 
