@@ -158,7 +158,10 @@ class RestartUndoTest {
     void withoutTheHistoryAnyValueMayBeASecret() {
         store.at("/revisions/4", problem(403, "forbidden"));
 
-        assertNotUndone(set(), "it is not known whether it has changed a secret");
+        User.Run run = set();
+
+        assertNotUndone(run, "it is not known whether it has changed a secret");
+        assertThat(run.failure(8)).contains("If the history no longer has it, set the earlier values");
     }
 
     @ParameterizedTest

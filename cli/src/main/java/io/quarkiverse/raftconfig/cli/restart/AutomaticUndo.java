@@ -130,6 +130,10 @@ final class AutomaticUndo {
 
     private Undo offering(Json json, String line) {
         String command = context.commands().undo(revision, owner);
-        return new Undo(json.with("command", command), List.of(line, "To take it back: " + command));
+        List<String> lines = new ArrayList<>(List.of(line, "To take it back: " + command));
+        if (!conditions.isInHistory()) {
+            lines.add("The revision could not be read. If the history no longer has it, set the earlier values instead.");
+        }
+        return new Undo(json.with("command", command), lines);
     }
 }

@@ -55,6 +55,11 @@ final class UndoConditions {
         return !written.made().isEmpty() && !hasSameValues;
     }
 
+    /** An undo needs the revision, and many later writes may have pushed it out of the history. */
+    boolean isInHistory() {
+        return !recorded.isEmpty();
+    }
+
     boolean isOwnedBy(String owner) {
         return names().allMatch(it -> it.startsWith("%" + owner + "."));
     }
