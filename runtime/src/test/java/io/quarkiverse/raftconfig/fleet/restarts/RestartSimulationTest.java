@@ -34,7 +34,7 @@ class RestartSimulationTest {
             // then
             assertThat(service.select(Slot::isOutdated)).isEmpty();
             assertThat(service.exits).isEqualTo(service.select(Slot::isOfService).size());
-            assertThat(stateOf(callers.get(0))).isEqualTo(State.DONE);
+            assertThat(callers).extracting(RestartSimulationTest::stateOf).contains(State.DONE);
         });
     }
 
@@ -56,11 +56,11 @@ class RestartSimulationTest {
     void noRestartTakesTheMajorityOrTheLastReadyInstanceWhateverElseHappens() {
         Map<State, Integer> results = new EnumMap<>(State.class);
         forEachSeed(random -> {
-            // given two operators, kills, partitions, changes of the leader, and often a rolling update
+            // given two operators, kills, partitions, failing checks, changes of the leader, and often a rolling update
             SimulatedService service = service(random, random.nextInt(4) == 0);
             List<SimulatedCaller> callers = callers(service, 2);
             for (int i = random.nextInt(8); i > 0; i--) {
-                service.after(random.nextInt(120_000), service::injectFault);
+                service.after(random.nextInt(random.nextBoolean() ? 15_000 : 120_000), service::injectFault);
             }
             if (random.nextBoolean()) {
                 service.after(random.nextInt(60_000), () -> service.rollOut(200));
@@ -81,8 +81,9 @@ class RestartSimulationTest {
     }
 
     private static SimulatedService service(Random random, boolean isValueBad) {
-        return new SimulatedService(random, 3 + 2 * random.nextInt(2), random.nextBoolean() ? 0 : 2 + random.nextInt(11),
-                isValueBad);
+        // With two followers, the last ready instance is most often at stake.
+        int followers = List.of(0, 0, 2, 3 + random.nextInt(10)).get(random.nextInt(4));
+        return new SimulatedService(random, 3 + 2 * random.nextInt(2), followers, isValueBad);
     }
 
     /** A second one often begins at the same moment as the first. */

@@ -2,7 +2,7 @@ package io.quarkiverse.raftconfig.fleet.restarts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.HashSet;
+import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -19,8 +19,10 @@ final class SimulatedCaller {
     private final SimulatedService service;
     private @Nullable String next;
     private long answeredAt;
-    /** The processes that were cut off, or slow, when the instances were counted. */
-    private final Set<Long> unknown = new HashSet<>();
+    /** The processes that have answered the last roll call. */
+    private Set<Long> answered = Set.of();
+    /** Whether the store has counted all instances at the beginning. It can't know a follower that is connected to no member. */
+    private boolean hasCountedAll;
     /** Null while it runs, and if no member has answered until the deadline. */
     @Nullable
     RestartStep result;
@@ -50,10 +52,9 @@ final class SimulatedCaller {
     private void decide(RestartGroup group, long calledAt) {
         RestartProgress progress = next == null ? RestartProgress.begin(SimulatedService.NEW, service.now)
                 : Objects.requireNonNull(RestartCodec.progress(next));
+        answered = group.instances().stream().map(Instance::process).collect(Collectors.toSet());
         if (progress.before() == null) {
-            // The store can't know a follower that is connected to no member.
-            service.select(slot -> !slot.isMember && group.select(it -> it.process() == slot.process).isEmpty())
-                    .forEach(slot -> unknown.add(slot.process));
+            hasCountedAll = group.instances().size() == service.select(SimulatedService.Slot::isOfService).size();
         }
         RestartStep step = RestartRules.step(group, service.failedStart, progress, TERMS, service.now);
         if (step.orders().isEmpty()) {
@@ -77,8 +78,9 @@ final class SimulatedCaller {
     }
 
     private void requireTruth(RestartStep step) {
-        if (step.state() == State.DONE && service.select(it -> unknown.contains(it.process) && it.isOutdated()).isEmpty()) {
-            assertThat(service.select(SimulatedService.Slot::isOutdated)).as("the instances with old values").isEmpty();
+        if (step.state() == State.DONE) {
+            assertThat(service.select(it -> it.isOutdated() && (hasCountedAll || it.isMember || answered.contains(it.process))))
+                    .as("the instances with old values").isEmpty();
         }
         if (step.state() == State.FAILED) {
             assertThat(service.isValueBad).isTrue();

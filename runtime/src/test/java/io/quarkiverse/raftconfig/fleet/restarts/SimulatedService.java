@@ -63,6 +63,8 @@ final class SimulatedService {
         /** Later than now while the process starts, or while there is none. */
         long startedAt = -DRAIN_MILLIS;
         long cutOffUntil;
+        /** Until then, a readiness check of the application is down. */
+        long failingUntil;
         Departure departure = new Departure(DRAIN_MILLIS, ORDER_MILLIS);
 
         Slot(String name, ApplicationBuild build, boolean isMember) {
@@ -88,14 +90,25 @@ final class SimulatedService {
             return isOfService() && startRevision < NEW;
         }
 
+        boolean stays() {
+            return runs() && !departure.hasLeftLoadBalancer(now);
+        }
+
         boolean getsRequests() {
-            return runs() && isOfService() && !departure.hasLeftLoadBalancer(now);
+            return isOfService() && stays() && failingUntil <= now;
+        }
+
+        Health health() {
+            if (failingUntil > now) {
+                return Health.NOT_READY;
+            }
+            return now - startedAt < DRAIN_MILLIS ? Health.READY : Health.ESTABLISHED;
         }
 
         Instance answer() {
             Departure.Position position = departure.position(now);
             return new Instance(process, name, build, isMember, Support.SUPERVISED,
-                    now - startedAt < DRAIN_MILLIS ? Health.READY : Health.ESTABLISHED, startRevision,
+                    health(), startRevision,
                     isOutdated() ? List.of("kiosk.zone") : List.of(), position.stage(), position.claim());
         }
 
@@ -147,9 +160,13 @@ final class SimulatedService {
 
     void injectFault() {
         Slot victim = anyOf(slots);
-        switch (random.nextInt(3)) {
+        switch (random.nextInt(4)) {
             case 0 -> victim.replace();
             case 1 -> victim.cutOffUntil = now + random.nextInt(30_000);
+            case 2 -> {
+                victim.failingUntil = now + random.nextInt(60_000);
+                after(victim.failingUntil - now, () -> faultAt = now);
+            }
             default -> leaderlessUntil = now + random.nextInt(3_000);
         }
         faultAt = now;
@@ -210,8 +227,10 @@ final class SimulatedService {
         }
         // No rule can foresee a fault that comes after the roll call.
         if ((order.kind() == Kind.DRAIN || order.kind() == Kind.EXIT) && faultAt < decidedAt) {
-            assertThat(select(Slot::getsRequests)).as("the ready instances").isNotEmpty();
-            assertThat(select(it -> slot.isMember && it.isMember && it != slot && !it.getsRequests()))
+            if (slot.failingUntil <= now) {
+                assertThat(select(Slot::getsRequests)).as("the ready instances").isNotEmpty();
+            }
+            assertThat(select(it -> slot.isMember && it.isMember && it != slot && !it.stays()))
                     .as("the other members that are down").isEmpty();
         }
         if (order.kind() == Kind.EXIT) {

@@ -145,7 +145,7 @@ class RestartFollowersIT {
 
         // then the command prints the undo, which brings the instance back
         assertThat(printed).contains("opening.fails-by").doesNotContain("exception");
-        shell.run("raft-config get opening.fails-by --app shop").success();
+        assertThat(shell.run("raft-config list --app shop").success()).contains("opening.fails-by");
         String undo = Pattern.compile("raft-config undo .*").matcher(printed).results().findFirst().orElseThrow().group();
         shell.runChecked(undo + " --yes").success();
         awaitShops();
@@ -153,6 +153,9 @@ class RestartFollowersIT {
 
     @Test
     void anInstanceThatNothingWouldStartAgainKeepsRunning() {
+        // given a bean that has read its value
+        assertThat(ORDERS.get("/orders/title").body()).isEqualTo("Orders");
+
         String printed = shell.runChecked("raft-config set orders.title New --app orders --restart --accept downtime")
                 .failure(8);
 
