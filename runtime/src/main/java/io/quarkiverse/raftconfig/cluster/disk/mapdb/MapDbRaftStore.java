@@ -25,8 +25,10 @@ import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.Entry;
 import io.quarkiverse.raftconfig.raft.FoundingRecord;
 import io.quarkiverse.raftconfig.raft.HardState;
+import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.raft.Quorum;
 import io.quarkiverse.raftconfig.raft.Recovered;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.raft.SnapshotPoint;
@@ -174,6 +176,23 @@ public final class MapDbRaftStore implements RaftStore {
         if (superblock.clusterId() == null) {
             snapshots.requireNoneOfACluster();
         }
+        for (SnapshotPoint unrecorded : snapshots.newerThan(superblock.snapshot().last())) {
+            if (wasStoredHere(unrecorded) && !has(unrecorded.last())) {
+                throw StoreDamageErrors.in(disk, "the log lacks entry " + unrecorded.last().index() + ", but the file "
+                        + SnapshotFiles.name(unrecorded.last()) + " shows that this node has stored it");
+            }
+        }
+    }
+
+    /**
+     * A snapshot has only committed entries, so they were durable here if the others are not a majority. A joint membership
+     * proves nothing, because its entries may be committed under the next one (§6).
+     */
+    private boolean wasStoredHere(SnapshotPoint point) {
+        Membership membership = point.membership();
+        ReplicaId self = identity.replica();
+        return !membership.isJoint() && membership.isVoter(self)
+                && !Quorum.hasMajority(membership, voter -> !voter.equals(self));
     }
 
     private Entry read(long i) {

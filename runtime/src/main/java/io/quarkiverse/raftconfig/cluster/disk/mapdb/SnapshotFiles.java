@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -107,7 +109,7 @@ record SnapshotFiles(Disk disk) {
 
     /**
      * For a store without a cluster id. A snapshot gets the id only when the store has committed it, so such a snapshot proves
-     * that commits are lost. Its index proves nothing: a snapshot can be ahead of the durable log.
+     * that commits are lost.
      */
     void requireNoneOfACluster() throws IOException {
         for (String name : disk.list().stream().filter(SnapshotFiles::isSnapshot).toList()) {
@@ -119,6 +121,19 @@ record SnapshotFiles(Disk disk) {
                 }
             }
         }
+    }
+
+    /** The snapshots that are newer than {@code named}, by their headers. */
+    List<SnapshotPoint> newerThan(Position named) throws IOException {
+        List<SnapshotPoint> newer = new ArrayList<>();
+        for (String name : disk.list()) {
+            if (isSnapshot(name) && name.compareTo(name(named)) > 0) {
+                try (DiskFile file = disk.open(name)) {
+                    newer.add(readHeader(name, file).point);
+                }
+            }
+        }
+        return newer;
     }
 
     /** Deletes all other snapshots, while nothing reads or writes one. */

@@ -546,9 +546,11 @@ abstract class RaftStoreContract {
         return entries;
     }
 
+    /** Its voters are a majority without this node, so that a snapshot can be ahead of the log. */
     static Membership membership() {
         var addresses = new TreeMap<NodeId, String>();
         addresses.put(NODE, "a:9000");
-        return Membership.of(new TreeSet<>(List.of(new ReplicaId(NODE, new StorageId(1, 2)), OTHER)), addresses);
+        var third = new ReplicaId(new NodeId("c"), new StorageId(5, 6));
+        return Membership.of(new TreeSet<>(List.of(OTHER, third)), addresses);
     }
 }

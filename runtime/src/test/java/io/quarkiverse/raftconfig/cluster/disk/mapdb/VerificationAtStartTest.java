@@ -6,24 +6,34 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.Entry;
+import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Payload;
 import io.quarkiverse.raftconfig.raft.Position;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.raft.SnapshotPoint;
 import io.quarkiverse.raftconfig.raft.StorageId;
 
 /** A start is refused if any file proves that more was written, and it changes nothing until it has verified everything. */
 class VerificationAtStartTest {
     private static final int JOURNAL_SECTORS = 64;
+    private static final ReplicaId SELF = new ReplicaId(RaftStoreContract.NODE, new StorageId(1, 2));
+    private static final ReplicaId B = RaftStoreContract.OTHER;
+    private static final ReplicaId C = new ReplicaId(new NodeId("c"), new StorageId(5, 6));
 
     private final FaultyDisk disk = new FaultyDisk(new SplittableRandom(1));
 
@@ -59,10 +69,67 @@ class VerificationAtStartTest {
         }
 
         // then it starts without the snapshot
-        try (var store = open(disk, RaftStoreContract.NODE)) {
-            assertThat(store.recovered().snapshot()).isEqualTo(SnapshotPoint.NONE);
+        assertStartsWithoutSnapshot();
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void aSnapshotProvesEntriesThatNoMajorityCouldCommitWithoutThisNode(Membership membership) throws IOException {
+        // given a store without a mark, and a snapshot of its entry 3
+        byte[] journal;
+        try (var store = member()) {
+            journal = disk.content(Journal.file(1));
+            store.persist(RaftStoreContract.appended(RaftStoreContract.entry(3, 1)));
+            var point = new SnapshotPoint(new Position(3, 1), membership, 1);
+            store.writeSnapshot(point, out -> out.write(1));
+            store.compact(point, point.last());
         }
-        assertThat(disk.list()).noneMatch(SnapshotFiles::isSnapshot);
+        disk.delete(CommitMark.FILE);
+
+        // when its journal is zeroed from that entry on, then it does not start
+        disk.setContent(Journal.file(1), journal);
+        assertRefused(SnapshotFiles.name(new Position(3, 1)));
+    }
+
+    static List<Membership> aSnapshotProvesEntriesThatNoMajorityCouldCommitWithoutThisNode() {
+        return List.of(voters(SELF), voters(SELF, B),
+                new Membership(replicas(SELF), replicas(), replicas(B, C), new TreeMap<>()));
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void aSnapshotThatOthersCouldCommitProvesNothing(Membership membership) throws IOException {
+        // given a store without a mark, which has crashed before it recorded two snapshots that are ahead of its log
+        try (var store = member()) {
+            store.writeSnapshot(new SnapshotPoint(new Position(5, 1), membership, 1), out -> out.write(1));
+            try (var sink = store.receiveSnapshot(new SnapshotPoint(new Position(9, 2), membership, 1))) {
+                sink.write(new byte[] { 1 });
+                sink.finish();
+            }
+        }
+        disk.delete(CommitMark.FILE);
+
+        // then it starts without them
+        assertStartsWithoutSnapshot();
+    }
+
+    /** The last is that of an interrupted recovery. */
+    static List<Membership> aSnapshotThatOthersCouldCommitProvesNothing() {
+        return List.of(voters(SELF, B, C), new Membership(replicas(B), replicas(), replicas(SELF), new TreeMap<>()),
+                new Membership(replicas(B, C), replicas(SELF), replicas(), new TreeMap<>()),
+                voters(new ReplicaId(SELF.node(), new StorageId(77, 78))));
+    }
+
+    @Test
+    void aSnapshotOfWhatTheLogHasProvesNothing() throws IOException {
+        // given the only member, without a mark, which has crashed before it recorded a snapshot of its whole log
+        try (var store = member()) {
+            store.writeSnapshot(new SnapshotPoint(new Position(2, 1), voters(SELF), 1), out -> out.write(1));
+        }
+        disk.delete(CommitMark.FILE);
+
+        // then it starts without the snapshot
+        assertStartsWithoutSnapshot();
     }
 
     @Test
@@ -134,6 +201,13 @@ class VerificationAtStartTest {
         assertThat(disk.lastingFiles()).isEqualTo(before);
     }
 
+    private void assertStartsWithoutSnapshot() throws IOException {
+        try (var store = open(disk, RaftStoreContract.NODE)) {
+            assertThat(store.recovered().snapshot()).isEqualTo(SnapshotPoint.NONE);
+        }
+        assertThat(disk.list()).noneMatch(SnapshotFiles::isSnapshot);
+    }
+
     private void assertRefused(String reason) {
         Map<String, Bytes> before = disk.lastingFiles();
         assertThatThrownBy(() -> {
@@ -160,6 +234,14 @@ class VerificationAtStartTest {
 
     private static SnapshotPoint point(long index) {
         return new SnapshotPoint(new Position(index, 1), RaftStoreContract.membership(), 1);
+    }
+
+    private static Membership voters(ReplicaId... voters) {
+        return Membership.of(replicas(voters), new TreeMap<>());
+    }
+
+    private static SortedSet<ReplicaId> replicas(ReplicaId... replicas) {
+        return new TreeSet<>(List.of(replicas));
     }
 
     private void zeroJournal() {
