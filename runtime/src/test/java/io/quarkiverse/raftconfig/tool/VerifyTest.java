@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
 import io.quarkiverse.raftconfig.cluster.node.ReleasedData;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.Entry;
@@ -141,6 +143,22 @@ class VerifyTest {
         Ran verify = Ran.of("verify", data.toString());
         assertThat(verify.code()).isEqualTo(RaftConfigTool.DAMAGED);
         assertThat(verify.err()).contains("the file snapshot-");
+    }
+
+    @Test
+    void findsAZeroedJournalOfAReleaseByTheRevisionOfItsLastStart() throws IOException {
+        // given the directory of a node without a snapshot, whose application has started with properties
+        ReleasedData.TEMPORARY_SECRET.unpack(parent);
+        LastStartOutcome.in(data()).succeed(2);
+        assertThat(verify().code()).isEqualTo(RaftConfigTool.DONE);
+
+        // when the first 64 KiB of its journal are zeroed
+        Files.write(data().resolve("journal-1"), new byte[64 << 10], StandardOpenOption.WRITE);
+
+        // then that is damage
+        Ran verify = verify();
+        assertThat(verify.code()).as(verify.out()).isEqualTo(RaftConfigTool.DAMAGED);
+        assertThat(verify.err()).contains("the file started", "revision 2");
     }
 
     @Test

@@ -40,6 +40,11 @@ public final class FollowerDirectory implements AutoCloseable {
         return new FollowerDirectory(DirectoryDisk.open(directory));
     }
 
+    /** Whether a follower has kept its state on {@code disk}. */
+    public static boolean isOn(Disk disk) throws IOException {
+        return disk.list().contains(FILE);
+    }
+
     /**
      * @param scope the scope of the follower's token, as text; empty if the state has all properties
      * @param formerClusters which it has left
@@ -88,7 +93,7 @@ public final class FollowerDirectory implements AutoCloseable {
      * @throws IOException if it is damaged, or can't be read
      */
     public @Nullable Kept read() throws IOException {
-        if (!disk.list().contains(FILE)) {
+        if (!isOn(disk)) {
             return null;
         }
         ByteBuffer bytes;

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -27,9 +28,11 @@ import io.quarkiverse.raftconfig.raft.codec.MalformedException;
  */
 public record LastStartOutcome(@Nullable Path directory, boolean failed, @Nullable Long revision) {
 
+    public static final String STARTED = "started";
+
     private static final String STARTING = "starting";
-    private static final String STARTED = "started";
     private static final int VERSION = 1;
+    private static final int BYTES = 1 + Long.BYTES;
 
     /** @param directory of a node that has opened it; null if nothing is to be kept */
     public static LastStartOutcome in(@Nullable Path directory) {
@@ -40,10 +43,31 @@ public record LastStartOutcome(@Nullable Path directory, boolean failed, @Nullab
 
     private static @Nullable Long revision(Path started) {
         try {
-            ByteReader in = new ByteReader(Files.readAllBytes(started));
+            return revision(new ByteReader(Files.readAllBytes(started)));
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** The revision with which the application last started on {@code disk}; 0 if unknown. */
+    public static long revisionOn(Disk disk) throws IOException {
+        if (!disk.list().contains(STARTED)) {
+            return 0;
+        }
+        try (Disk.DiskFile started = disk.open(STARTED)) {
+            ByteBuffer bytes = ByteBuffer.allocate(BYTES);
+            started.read(0, bytes);
+            return Objects.requireNonNullElse(revision(new ByteReader(bytes.array(), 0, bytes.position())), 0L);
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
+    private static @Nullable Long revision(ByteReader in) {
+        try {
             return in.u8() == VERSION ? in.natural() : null;
-        } catch (IOException | MalformedException e) {
-            // It is missing, or a power cut has left only a part of it.
+        } catch (MalformedException e) {
+            // A power cut has left only a part of the file.
             return null;
         }
     }

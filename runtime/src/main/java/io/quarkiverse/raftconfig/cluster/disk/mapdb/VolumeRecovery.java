@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 
 import io.quarkiverse.raftconfig.cluster.disk.Disk;
 import io.quarkiverse.raftconfig.cluster.disk.Disk.DiskFile;
+import io.quarkiverse.raftconfig.cluster.disk.FollowerDirectory;
+import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
 import io.quarkiverse.raftconfig.cluster.ports.StoreDamagedException;
 
 /**
@@ -83,6 +85,10 @@ final class VolumeRecovery {
 
     /** Without the image, this node has never promised anything. */
     private static VolumeRecovery create(Disk disk, int sectors, JournaledVolume volume) throws IOException {
+        if (LastStartOutcome.revisionOn(disk) > 0) {
+            // Its revision is not one of this store, and must not be taken for a proof of commits.
+            disk.delete(LastStartOutcome.STARTED);
+        }
         Journal.create(disk, sectors);
         new VolumeImage(sectors, 1, 0, volume.slices()).write(disk, () -> false);
         Journal journal = new Journal(List.of(disk.open(Journal.file(0)), disk.open(Journal.file(1))), sectors, 1, 0, 0);
@@ -137,8 +143,26 @@ final class VolumeRecovery {
         JournalScan second = JournalScan.read(disk, epoch + 1, journals, sectors);
         long sequence = second.replay(first.replay(image.sequence(), true, volume), false, volume);
         CommitMark.verify(disk, sequence);
+        if (sequence == 0) {
+            refuseAfterStartWithProperties(disk);
+        }
         Journal journal = second.hasFrames() ? new Journal(journals, sectors, epoch + 1, second.position(), sequence)
                 : new Journal(journals, sectors, epoch, first.position(), sequence);
         return new VolumeRecovery(disk, volume, journal, List.of(first, second), epoch);
+    }
+
+    /**
+     * For a volume without any commit. A mark is the better proof, because a new member's application can start before the
+     * first commit is durable. And a follower starts without commits.
+     */
+    private static void refuseAfterStartWithProperties(Disk disk) throws IOException {
+        if (disk.list().contains(CommitMark.FILE) || FollowerDirectory.isOn(disk)) {
+            return;
+        }
+        long revision = LastStartOutcome.revisionOn(disk);
+        if (revision > 0) {
+            throw StoreDamageErrors.in(disk, "the image and the journals have no commit, but the file "
+                    + LastStartOutcome.STARTED + " shows that this node has had revision " + revision);
+        }
     }
 }

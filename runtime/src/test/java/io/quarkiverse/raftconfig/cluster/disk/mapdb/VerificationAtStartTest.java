@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -20,6 +21,7 @@ import io.quarkiverse.raftconfig.cluster.ports.StoreWrite;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.raft.Entry;
+import io.quarkiverse.raftconfig.raft.HardState;
 import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Payload;
@@ -133,6 +135,71 @@ class VerificationAtStartTest {
     }
 
     @Test
+    void aStartWithPropertiesProvesThatTheJournalWasNotEmpty() throws IOException {
+        // given a store without a mark or a snapshot, whose application has started with revision 2
+        member().close();
+        started(2);
+        disk.delete(CommitMark.FILE);
+
+        // when its journal is zeroed, then it does not start
+        zeroJournal();
+        assertRefused("the file started");
+    }
+
+    @Test
+    void aStartWithoutPropertiesProvesNothing() throws IOException {
+        // given a blank store without a mark, whose application has started with revision 0
+        open(disk, RaftStoreContract.NODE).close();
+        started(0);
+        disk.delete(CommitMark.FILE);
+
+        // then it starts
+        assertStartsBlank();
+    }
+
+    @Test
+    void aStartThatWasAheadOfTheDiskProvesNothing() throws IOException {
+        // given a new member whose application has started with the leader's entries, before any of them was durable
+        open(disk, RaftStoreContract.NODE).close();
+        started(2);
+
+        // then it starts after a crash
+        assertStartsBlank();
+
+        // and so does one without a mark, of which only the term was stored
+        try (var store = open(disk, RaftStoreContract.NODE)) {
+            store.persist(new StoreWrite(new HardState(3, null), List.of(), -1, null, null));
+        }
+        disk.delete(CommitMark.FILE);
+        assertStartsBlank();
+    }
+
+    @Test
+    void theStartOfAFollowerProvesNothing() throws IOException {
+        // given the directory of a follower, in which a version without the mark has created a store
+        open(disk, RaftStoreContract.NODE).close();
+        disk.delete(CommitMark.FILE);
+        started(2);
+        disk.create("followed").close();
+
+        // then it starts
+        assertStartsBlank();
+    }
+
+    @Test
+    void aStartFromBeforeTheStoreProvesNothing() throws IOException {
+        // given the directory of a follower that has kept no state, or one that was emptied while the application started
+        started(2);
+
+        // when a store is created in it, and a crash prevents the mark
+        assertStartsBlank();
+        disk.delete(CommitMark.FILE);
+
+        // then it starts again
+        assertStartsBlank();
+    }
+
+    @Test
     void whatAStartHasFoundIsMarkedToo() throws IOException {
         // given a store of a version that writes no mark, which was started once since
         member().close();
@@ -201,6 +268,12 @@ class VerificationAtStartTest {
         assertThat(disk.lastingFiles()).isEqualTo(before);
     }
 
+    private void assertStartsBlank() throws IOException {
+        try (var store = open(disk, RaftStoreContract.NODE)) {
+            assertThat(store.identity().clusterId()).isNull();
+        }
+    }
+
     private void assertStartsWithoutSnapshot() throws IOException {
         try (var store = open(disk, RaftStoreContract.NODE)) {
             assertThat(store.recovered().snapshot()).isEqualTo(SnapshotPoint.NONE);
@@ -242,6 +315,12 @@ class VerificationAtStartTest {
 
     private static SortedSet<ReplicaId> replicas(ReplicaId... replicas) {
         return new TreeSet<>(List.of(replicas));
+    }
+
+    private void started(long revision) throws IOException {
+        try (var file = disk.create("started")) {
+            file.write(0, ByteBuffer.allocate(9).put((byte) 1).putLong(revision).flip());
+        }
     }
 
     private void zeroJournal() {
