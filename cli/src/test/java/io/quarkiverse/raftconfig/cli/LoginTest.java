@@ -84,6 +84,28 @@ class LoginTest {
         assertThat(user.run("get", "x").failure(1)).doesNotContain("path");
     }
 
+    @Test
+    void doesNotNameThePathIfTheStoreRejectsTheLoginOfAWrite() {
+        user.variables.putAll(Map.of("RAFT_CONFIG_USER", "admin", "RAFT_CONFIG_PASSWORD", "wrong"));
+        store.answer(problem(401, "unauthorized"));
+
+        assertThat(user.run("set", "x", "1").failure(1)).contains("the password of admin").doesNotContain("path");
+
+        // and the wrong password is sent only once, because a login may count the attempts
+        assertThat(store.requests()).filteredOn(it -> !it.header("Authorization").isEmpty()).hasSize(1);
+    }
+
+    /** @param withoutLogin 401 if a policy of the service asks for a login on all paths */
+    @ParameterizedTest
+    @ValueSource(ints = { 401, 404 })
+    void namesThePathIfSomethingElseThanTheStoreRejectsTheLoginOfAWrite(int withoutLogin) {
+        user.variables.putAll(Map.of("RAFT_CONFIG_USER", "admin", "RAFT_CONFIG_PASSWORD", "right"));
+        store.answer(FakeStore.of(401, "text/plain", ""));
+        store.at("/caller", FakeStore.of(withoutLogin, "text/plain", ""));
+
+        assertThat(user.run("set", "x", "1").failure(1)).contains("may lack a path");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = { "UTF-8", "UTF-16LE", "UTF-16BE" })
     void readsAFileWithQuotesInTheEncodingOfItsMark(String encoding) throws IOException {

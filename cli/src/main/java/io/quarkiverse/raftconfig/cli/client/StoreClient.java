@@ -273,7 +273,7 @@ public final class StoreClient {
     private CommandFailure rejected(Request request, Response response) {
         List<String> lines = new ArrayList<>();
         boolean isRefused = response.status() == 401 || response.status() == 403;
-        if (isRefused && !response.isProblem()) {
+        if (isRefused && !isFromStore(request, response)) {
             lines.add("This answer is not from the store, so its URL may lack a path. For a service with "
                     + "quarkus.rest.path=/api or quarkus.http.root-path=/api, the URL ends with /api/raft-config.");
         }
@@ -296,6 +296,19 @@ public final class StoreClient {
         }
         return new CommandFailure(response.is("not-found") ? ExitCode.NOT_FOUND : ExitCode.REJECTED, lines,
                 response.isProblem() ? response.json() : Json.MISSING);
+    }
+
+    /** Java drops the body of a 401 after a write, so a read must show what is at this address. */
+    private boolean isFromStore(Request request, Response rejection) {
+        if (request.isRead() || rejection.status() != 401) {
+            return rejection.isProblem();
+        }
+        try {
+            Response read = sendTo(addresses.get(current), Caller.request().withoutLogin());
+            return read.isProblem() || read.isSuccess();
+        } catch (IOException notAStore) {
+            return false;
+        }
     }
 
     private CommandFailure notReachable(Request request, boolean isBusy, List<String> reasons) {
