@@ -20,7 +20,6 @@ import io.quarkiverse.raftconfig.rest.runtime.RestRecorder;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
-import io.quarkus.arc.deployment.ArcConfig;
 import io.quarkus.builder.item.SimpleBuildItem;
 import io.quarkus.deployment.Capabilities;
 import io.quarkus.deployment.Capability;
@@ -49,7 +48,6 @@ import io.quarkus.vertx.http.runtime.security.HttpAuthenticator;
 public final class AdminLoginProcessor {
     /** Filters have a negative order, and routes don't. Among handlers of the same order, Quarkus adds filters last. */
     static final int BEFORE_ROUTES = -1;
-    private static final int AFTER_AUTHENTICATION = RestProcessor.BEFORE_AUTHORIZATION - 1;
 
     /** The API needs a login, and the application has a security extension. */
     public static final class BesideSecurity extends SimpleBuildItem {
@@ -63,11 +61,10 @@ public final class AdminLoginProcessor {
         }
     }
 
-    /** The class is final, so ArC can intercept it only if it may transform it. */
     @BuildStep
-    void skipLogin(Optional<BesideSecurity> security, ArcConfig arc, BuildProducer<AdditionalBeanBuildItem> beans,
+    void skipLogin(Optional<BesideSecurity> security, BuildProducer<AdditionalBeanBuildItem> beans,
             BuildProducer<AnnotationsTransformerBuildItem> transformers) {
-        if (security.isPresent() && arc.transformUnproxyableClasses()) {
+        if (security.isPresent()) {
             beans.produce(new AdditionalBeanBuildItem(AdminLoginExemption.class, AdminLoginExemption.Exempt.class));
             transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
                     .whenMethod(HttpAuthenticator.class, "attemptAuthentication")
@@ -82,14 +79,8 @@ public final class AdminLoginProcessor {
             RaftConfigBuildTimeConfig config, HttpRootPathBuildItem root, ResteasyReactiveDeploymentInfoBuildItem info,
             ResteasyReactiveDeploymentBuildItem deployment, ResteasyReactiveRecorder rest, RestRecorder recorder,
             BuildProducer<RouteBuildItem> routes, BuildProducer<FilterBuildItem> filters) {
-        if (security.isEmpty()) {
-            return;
-        }
-        String api = RestProcessor.served(config, info);
-        String apiAndConsole = api.substring(0, api.lastIndexOf('/') + 1) + "*";
-        routes.produce(root.routeBuilder().orderedRoute(apiAndConsole, AFTER_AUTHENTICATION)
-                .handler(recorder.adminIdentity()).build());
-        if (servlet.isEmpty()) {
+        if (security.isPresent() && servlet.isEmpty()) {
+            String api = RestProcessor.served(config, info);
             routes.produce(root.routeBuilder().orderedRoute(api + "/*", BEFORE_ROUTES)
                     .handler(recorder.onlyForAdmin(rest.handler(rest.restInitialHandler(deployment.getDeployment()))))
                     .build());

@@ -11,7 +11,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkus.security.identity.SecurityIdentity;
-import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 
@@ -20,7 +19,7 @@ import io.vertx.ext.web.RoutingContext;
  * because those apply to all routes of the application. Only requests to the API and the console take these steps:
  *
  * <pre>
- * {@link #takeCredentials} → {@link #identify} → the application's policies and filters → the API or the console
+ * {@link #takeCredentials} → the application's policies and filters → the API or the console
  * </pre>
  *
  * A request with any other credentials stays as it is, because the application may have a user of the same name.
@@ -85,13 +84,5 @@ public final class AdminLogin {
     /** Null unless {@link #takeCredentials} has accepted the request. */
     public static @Nullable SecurityIdentity identityOf(RoutingContext request) {
         return request.get(KEY);
-    }
-
-    /** Shows the identity of {@code admin} to the policies and filters of an application with a security extension. */
-    public static void identify(RoutingContext request) {
-        SecurityIdentity accepted = identityOf(request);
-        if (accepted != null) {
-            QuarkusHttpUser.setIdentity(accepted, request);
-        }
     }
 }

@@ -49,14 +49,6 @@ public class RestRecorder {
         return context -> Arc.container().instance(ConsoleHandler.class).get().takeAdminCredentials(context, site);
     }
 
-    /** The handler that runs after the login of the application, and before its policies. */
-    public Handler<RoutingContext> adminIdentity() {
-        return context -> {
-            AdminLogin.identify(context);
-            context.next();
-        };
-    }
-
     /** Lets requests with the password of {@code admin} skip to {@code handler}. */
     public Handler<RoutingContext> onlyForAdmin(Handler<RoutingContext> handler) {
         return context -> {
