@@ -38,6 +38,7 @@ import io.quarkus.vertx.http.deployment.FilterBuildItem;
 import io.quarkus.vertx.http.deployment.HttpRootPathBuildItem;
 import io.quarkus.vertx.http.deployment.RouteBuildItem;
 import io.quarkus.vertx.http.runtime.security.HttpAuthenticator;
+import io.quarkus.vertx.http.runtime.security.SecurityHandlerPriorities;
 
 /**
  * Leads a request with the password of {@code admin} through an application that has a security extension: past its login,
@@ -48,6 +49,9 @@ import io.quarkus.vertx.http.runtime.security.HttpAuthenticator;
 public final class AdminLoginProcessor {
     /** Filters have a negative order, and routes don't. Among handlers of the same order, Quarkus adds filters last. */
     static final int BEFORE_ROUTES = -1;
+    private static final int AFTER_AUTHORIZATION = -SecurityHandlerPriorities.AUTHORIZATION + 1;
+    /** What Quarkus REST adds to the order of its route. Its own constant is private. */
+    private static final int REST_OFFSET = 500;
 
     /** The API needs a login, and the application has a security extension. */
     public static final class BesideSecurity extends SimpleBuildItem {
@@ -78,14 +82,32 @@ public final class AdminLoginProcessor {
     void skipRoutes(Optional<BesideSecurity> security, Optional<RequestContextFactoryBuildItem> servlet,
             RaftConfigBuildTimeConfig config, HttpRootPathBuildItem root, ResteasyReactiveDeploymentInfoBuildItem info,
             ResteasyReactiveDeploymentBuildItem deployment, ResteasyReactiveRecorder rest, RestRecorder recorder,
-            BuildProducer<RouteBuildItem> routes, BuildProducer<FilterBuildItem> filters) {
+            BuildProducer<RouteBuildItem> routes) {
         if (security.isPresent() && servlet.isEmpty()) {
             String api = RestProcessor.served(config, info);
             routes.produce(root.routeBuilder().orderedRoute(api + "/*", BEFORE_ROUTES)
                     .handler(recorder.onlyForAdmin(rest.handler(rest.restInitialHandler(deployment.getDeployment()))))
                     .build());
-            filters.produce(new FilterBuildItem(new AdminBarrier(), -BEFORE_ROUTES));
         }
+    }
+
+    @BuildStep
+    @Record(ExecutionTime.RUNTIME_INIT)
+    void hideFromRoutes(Optional<BesideSecurity> security, RaftConfigBuildTimeConfig config,
+            Capabilities capabilities, HttpRootPathBuildItem root, ResteasyReactiveDeploymentInfoBuildItem info,
+            RestRecorder recorder, BuildProducer<RouteBuildItem> routes, BuildProducer<FilterBuildItem> filters) {
+        if (security.isEmpty()) {
+            return;
+        }
+        String api = RestProcessor.served(config, info);
+        String apiAndConsole = api.substring(0, api.lastIndexOf('/') + 1) + "*";
+        routes.produce(root.routeBuilder().orderedRoute(apiAndConsole, AFTER_AUTHORIZATION)
+                .handler(recorder.hideAdmin()).build());
+        int rest = RestProcessor.orderBeforeRest(capabilities) + REST_OFFSET;
+        routes.produce(root.routeBuilder().orderedRoute(api + "/*", rest - 1).handler(recorder.showAdmin()).build());
+        // If no resource matches, Quarkus REST passes the request on to further routes.
+        routes.produce(root.routeBuilder().orderedRoute(api + "/*", rest + 1).handler(recorder.hideAdmin()).build());
+        filters.produce(new FilterBuildItem(recorder.forgetAdmin(), Integer.MAX_VALUE));
     }
 
     @BuildStep

@@ -21,7 +21,6 @@ import io.quarkiverse.raftconfig.rest.runtime.RestRecorder;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
 import io.quarkus.deployment.Capabilities;
-import io.quarkus.deployment.Capability;
 import io.quarkus.deployment.IsLocalDevelopment;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
@@ -37,7 +36,6 @@ import io.quarkus.resteasy.reactive.server.deployment.ResteasyReactiveDeployment
 import io.quarkus.runtime.util.ClassPathUtils;
 import io.quarkus.vertx.http.deployment.HttpRootPathBuildItem;
 import io.quarkus.vertx.http.deployment.RouteBuildItem;
-import io.quarkus.vertx.http.runtime.RouteConstants;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
 
@@ -90,9 +88,7 @@ public final class ConsoleProcessor {
         String path = console.get().path();
         Set<String> files = files();
         resources.produce(new NativeImageResourceBuildItem(files.stream().map(DIRECTORY::concat).toList()));
-        // Servlets accept any path too, and then Quarkus REST comes before the default route.
-        int order = capabilities.isPresent(Capability.SERVLET) ? RouteConstants.ROUTE_ORDER_BEFORE_DEFAULT
-                : RouteConstants.ROUTE_ORDER_AFTER_DEFAULT;
+        int order = RestProcessor.orderBeforeRest(capabilities);
         boolean secured = RestProcessor.isSecured(config, launchMode);
         Handler<RoutingContext> handler = recorder.console(root.resolvePath(path), files, secured);
         routes.produce(root.routeBuilder().orderedRoute(path + "/*", order).handler(handler).build());

@@ -211,6 +211,13 @@ public final class RestProcessor {
         return (rest.getDeploymentInfo().getApplicationPath() + "/" + path(config)).replaceAll("/+", "/").substring(1);
     }
 
+    /** The last of Quarkus' named orders before the route of Quarkus REST. */
+    static int orderBeforeRest(Capabilities capabilities) {
+        // Servlets accept any path too, and then Quarkus REST comes before the default route.
+        return capabilities.isPresent(Capability.SERVLET) ? RouteConstants.ROUTE_ORDER_BEFORE_DEFAULT
+                : RouteConstants.ROUTE_ORDER_AFTER_DEFAULT;
+    }
+
     static boolean isSecured(RaftConfigBuildTimeConfig config, LaunchModeBuildItem launchMode) {
         return config.rest().security()
                 .orElse(isLocal(launchMode) ? RestSecurity.NONE : RestSecurity.REQUIRED) == RestSecurity.REQUIRED;

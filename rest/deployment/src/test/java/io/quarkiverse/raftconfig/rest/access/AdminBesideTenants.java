@@ -23,14 +23,20 @@ abstract class AdminBesideTenants {
     @Inject
     TenantService service;
 
+    @Inject
+    Guards guards;
+
     static QuarkusUnitTest application() {
         return Logins.required(new QuarkusUnitTest(), Map.of("ann", "user"))
                 .withApplicationRoot(jar -> jar.addClasses(Logins.class, AdminPassword.class, AdminBesideTenants.class,
-                        TenantService.class))
+                        TenantService.class, Guards.class))
                 .overrideConfigKey("quarkus.http.auth.permission.all.paths", "/*")
                 .overrideConfigKey("quarkus.http.auth.permission.all.policy", "authenticated")
                 .overrideConfigKey("quarkus.http.auth.permission.members.paths", API + "members")
                 .overrideConfigKey("quarkus.http.auth.permission.members.policy", "deny")
+                .overrideConfigKey("quarkus.http.auth.permission.plans.paths", API + "plans")
+                .overrideConfigKey("quarkus.http.auth.permission.plans.policy", "planners")
+                .overrideConfigKey("quarkus.http.auth.policy.planners.roles.raft-config-admin", "planner")
                 .overrideRuntimeConfigKey(AdminPassword.SETTING, AdminPassword.VALUE);
     }
 
@@ -58,7 +64,7 @@ abstract class AdminBesideTenants {
 
     @Test
     void opensNoRouteToWhichTheServiceForwardsTheRequest() {
-        for (String target : List.of("/acme/", "/acme/v1/applications", "/orders")) {
+        for (String target : List.of("/acme/", "/acme/v1/applications", "/orders", "/early")) {
             for (String how : List.of("Reroute", "Rewrite")) {
                 assertThat(admin().header(how, target).get(API + "properties").statusCode()).as(how + " " + target)
                         .isIn(401, 404);
@@ -69,10 +75,30 @@ abstract class AdminBesideTenants {
     }
 
     @Test
+    void opensTheApiIfTheServiceForwardsTheRequestWithinIt() {
+        admin().header("Reroute", API + "caller").get(API + "properties").then().statusCode(200)
+                .body(containsString("admin"));
+    }
+
+    @Test
+    void noRouteOfTheServiceGetsTheIdentity() {
+        // also if Quarkus REST passes the request on
+        admin().header("Rewrite", "/unknown").get(API + "properties");
+
+        guards.noneGetsTheIdentityOfAdmin();
+    }
+
+    @Test
     void theFiltersAndPoliciesOfTheServiceStillApply() {
         admin().header("Blocked", "").get(API + "properties").then().statusCode(451);
         admin().header("Blocked", "").get(PAGE).then().statusCode(451);
         admin().get(API + "members").then().statusCode(403);
+    }
+
+    @Test
+    void restFiltersSeeTheRolesThatAPolicyHasAdded() {
+        admin().header("Role", "planner").get(API + "plans").then().statusCode(200);
+        admin().header("Role", "planner").get(API + "properties").then().statusCode(418);
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import jakarta.enterprise.event.Observes;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -31,11 +32,15 @@ public class TenantService {
     /** The paths for which a route or a resource of this service has run. */
     final List<String> served = new CopyOnWriteArrayList<>();
 
+    @Inject
+    SecurityIdentity identity;
+
     void routes(@Observes Router router) {
         for (String path : List.of("/:tenant/", "/:tenant/console.js", "/:tenant/v1/status")) {
             router.get(path).handler(this::serve);
         }
         router.get("/orders").last().handler(this::serve);
+        router.get("/early").order(-1).handler(this::serve);
         router.post().handler(this::serve);
     }
 
@@ -68,7 +73,9 @@ public class TenantService {
     @ServerRequestFilter
     @Nullable
     Response requireUser(ContainerRequestContext request) {
-        return request.getSecurityContext().getUserPrincipal() == null ? Response.status(418).build() : null;
+        boolean hasUser = request.getSecurityContext().getUserPrincipal() != null && !identity.isAnonymous();
+        String role = request.getHeaderString("Role");
+        return hasUser && (role == null || identity.hasRole(role)) ? null : Response.status(418).build();
     }
 
     @Path("/{tenant}/v1/applications")

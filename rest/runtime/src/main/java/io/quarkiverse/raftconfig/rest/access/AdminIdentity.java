@@ -12,17 +12,19 @@ import io.quarkus.security.identity.SecurityIdentity;
 import io.smallrye.mutiny.Uni;
 
 /** The user of {@link AdminLogin}. Quarkus has an implementation of this interface only in its security extension. */
-record AdminIdentity(Set<String> roles) implements SecurityIdentity {
+record AdminIdentity(String name, Set<String> roles) implements SecurityIdentity {
     static final String NAME = "admin";
+    /** What the routes of the application get instead. */
+    static final AdminIdentity ANONYMOUS = new AdminIdentity("", Set.of());
 
     @Override
     public Principal getPrincipal() {
-        return () -> NAME;
+        return () -> name;
     }
 
     @Override
     public boolean isAnonymous() {
-        return false;
+        return name.isEmpty();
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkus.security.identity.SecurityIdentity;
+import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 
@@ -19,7 +20,7 @@ import io.vertx.ext.web.RoutingContext;
  * because those apply to all routes of the application. Only requests to the API and the console take these steps:
  *
  * <pre>
- * {@link #takeCredentials} → the application's policies and filters → the API or the console
+ * {@link #takeCredentials} → the application's policies → {@link #hide} → its routes → {@link #show} → the API or the console
  * </pre>
  *
  * A request with any other credentials stays as it is, because the application may have a user of the same name.
@@ -31,6 +32,8 @@ public final class AdminLogin {
 
     private static final String SCHEME = "Basic ";
     private static final String KEY = AdminLogin.class.getName();
+    /** Stays after a reroute, when the request no longer has its credentials. */
+    private static final String HAD_PASSWORD = KEY + ".hadPassword";
 
     private final byte @Nullable [] credentials;
     private final AdminIdentity identity;
@@ -42,7 +45,7 @@ public final class AdminLogin {
     public AdminLogin(@Nullable String password, Collection<String> roles) {
         this.credentials = password == null || PasswordSettings.isUndecoded(password) ? null
                 : (AdminIdentity.NAME + ":" + password).getBytes(UTF_8);
-        this.identity = new AdminIdentity(Set.copyOf(roles));
+        this.identity = new AdminIdentity(AdminIdentity.NAME, Set.copyOf(roles));
     }
 
     public boolean hasPassword() {
@@ -55,11 +58,12 @@ public final class AdminLogin {
      */
     boolean takeCredentials(RoutingContext request) {
         // The time of this comparison depends only on the length of its first argument.
-        if (credentials == null || !MessageDigest.isEqual(sent(request), credentials)) {
+        boolean hasPassword = credentials != null && MessageDigest.isEqual(sent(request), credentials);
+        if (!hasPassword && request.get(HAD_PASSWORD) == null) {
             return false;
         }
         request.request().headers().remove(HttpHeaders.AUTHORIZATION).remove(HttpHeaders.COOKIE);
-        request.put(KEY, identity);
+        request.put(KEY, identity).put(HAD_PASSWORD, true);
         return true;
     }
 
@@ -84,5 +88,33 @@ public final class AdminLogin {
     /** Null unless {@link #takeCredentials} has accepted the request. */
     public static @Nullable SecurityIdentity identityOf(RoutingContext request) {
         return request.get(KEY);
+    }
+
+    /** Makes {@code admin} the user that Quarkus and the application see, if the request has that password. */
+    public static void show(RoutingContext request) {
+        SecurityIdentity accepted = identityOf(request);
+        if (accepted != null) {
+            QuarkusHttpUser.setIdentity(accepted, request);
+        }
+    }
+
+    /** Makes such a request anonymous until {@link #show}. */
+    public static void hide(RoutingContext request) {
+        if (identityOf(request) == null) {
+            return;
+        }
+        if (request.user() instanceof QuarkusHttpUser user && !user.getSecurityIdentity().isAnonymous()) {
+            // A policy may have added roles.
+            request.put(KEY, user.getSecurityIdentity());
+        }
+        QuarkusHttpUser.setIdentity(AdminIdentity.ANONYMOUS, request);
+    }
+
+    /** Called when routing begins. After a reroute, the password counts only if the new path is ours too. */
+    public static void forget(RoutingContext request) {
+        if (identityOf(request) != null) {
+            hide(request);
+            request.remove(KEY);
+        }
     }
 }

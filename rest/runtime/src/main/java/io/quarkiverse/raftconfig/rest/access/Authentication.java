@@ -118,9 +118,9 @@ public final class Authentication {
         request.put(QuarkusHttpUser.AUTH_FAILURE_HANDLER, (BiConsumer<RoutingContext, Throwable>) (context, failure) -> {
         });
         Context context = request.vertx().getOrCreateContext();
-        Uni<SecurityIdentity> login = hasSecurity(request) || AdminLogin.identityOf(request) == null
-                ? QuarkusHttpUser.getSecurityIdentity(request, null)
-                : Uni.createFrom().item(AdminLogin.identityOf(request));
+        SecurityIdentity ofAdmin = AdminLogin.identityOf(request);
+        Uni<SecurityIdentity> login = ofAdmin == null ? QuarkusHttpUser.getSecurityIdentity(request, null)
+                : Uni.createFrom().item(ofAdmin);
         login.subscribe().with(identity -> on(context, () -> {
             if (identity == null || identity.isAnonymous()) {
                 challenge(request, redirects, context, rejected);

@@ -7,24 +7,12 @@ import org.jboss.resteasy.reactive.server.spi.ServerRestHandler;
 
 import io.quarkiverse.raftconfig.rest.access.AdminLogin;
 import io.quarkiverse.raftconfig.rest.compat.RestInternals;
-import io.vertx.core.Handler;
-import io.vertx.ext.web.RoutingContext;
 
 /**
- * Stands before the routes and the resources of the application, and rejects requests with the password of {@code admin}. Such
- * a request has passed the path policies. It gets here if a resource has the same path as an operation, or if a filter has
- * changed its path.
+ * Stands before the resources of the application, and rejects requests with the password of {@code admin}. Such a request has
+ * passed the path policies. It gets here if a resource has the same path as an operation, or if a filter has changed its path.
  */
-public final class AdminBarrier implements Handler<RoutingContext>, ServerRestHandler {
-    @Override
-    public void handle(RoutingContext request) {
-        if (AdminLogin.identityOf(request) == null) {
-            request.next();
-        } else {
-            var unused = request.response().setStatusCode(401).end();
-        }
-    }
-
+public final class AdminBarrier implements ServerRestHandler {
     @Override
     public void handle(ResteasyReactiveRequestContext request) {
         if (AdminLogin.identityOf(RestInternals.routingContext(request)) != null) {

@@ -49,12 +49,37 @@ public class RestRecorder {
         return context -> Arc.container().instance(ConsoleHandler.class).get().takeAdminCredentials(context, site);
     }
 
+    /** The handler that runs before Quarkus REST. */
+    public Handler<RoutingContext> showAdmin() {
+        return context -> {
+            AdminLogin.show(context);
+            context.next();
+        };
+    }
+
+    /** The handler that runs before routes of the application. */
+    public Handler<RoutingContext> hideAdmin() {
+        return context -> {
+            AdminLogin.hide(context);
+            context.next();
+        };
+    }
+
+    /** The first handler for all requests. It runs again after a reroute. */
+    public Handler<RoutingContext> forgetAdmin() {
+        return context -> {
+            AdminLogin.forget(context);
+            context.next();
+        };
+    }
+
     /** Lets requests with the password of {@code admin} skip to {@code handler}. */
     public Handler<RoutingContext> onlyForAdmin(Handler<RoutingContext> handler) {
         return context -> {
             if (AdminLogin.identityOf(context) == null) {
                 context.next();
             } else {
+                AdminLogin.show(context);
                 handler.handle(context);
             }
         };

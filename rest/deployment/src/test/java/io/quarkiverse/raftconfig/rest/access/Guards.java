@@ -1,0 +1,68 @@
+package io.quarkiverse.raftconfig.rest.access;
+
+import static io.quarkiverse.raftconfig.rest.access.AdminPassword.API;
+import static io.quarkiverse.raftconfig.rest.access.AdminPassword.PAGE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkus.security.identity.SecurityIdentity;
+import io.quarkus.vertx.http.runtime.filters.Filters;
+import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
+import io.restassured.specification.RequestSpecification;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+
+/** Vert.x handlers of a service that match our paths. Each passes a request on, unless the header {@code Stop} names it. */
+@Singleton
+public class Guards {
+    private final Set<String> sawAdmin = ConcurrentHashMap.newKeySet();
+
+    void routes(@Observes Router router) {
+        for (int order : List.of(-99, -50, -2, -1)) {
+            router.route("/:tenant/*").order(order).handler(request -> guard("order " + order, request));
+        }
+        router.route().handler(request -> guard("route", request));
+        router.route().last().handler(request -> guard("last route", request));
+    }
+
+    void filters(@Observes Filters filters) {
+        filters.register(request -> guard("filter", request), 1);
+    }
+
+    private void guard(String name, RoutingContext request) {
+        boolean hasAdmin = request.user() instanceof QuarkusHttpUser user && isAdmin(user.getSecurityIdentity());
+        QuarkusHttpUser.getSecurityIdentity(request, null).subscribe().with(deferred -> {
+            if (hasAdmin || isAdmin(deferred)) {
+                sawAdmin.add(name);
+            }
+            if (name.equals(request.request().getHeader("Stop"))) {
+                var unused = request.response().setStatusCode(403).end();
+            } else {
+                request.next();
+            }
+        }, request::fail);
+    }
+
+    private static boolean isAdmin(@Nullable SecurityIdentity identity) {
+        return identity != null && !identity.isAnonymous() && identity.getPrincipal().getName().equals("admin");
+    }
+
+    void noneGetsTheIdentityOfAdmin() {
+        for (String path : List.of(PAGE, PAGE + "console.js", API + "properties")) {
+            admin().get(path).then().statusCode(200);
+        }
+        assertThat(sawAdmin).isEmpty();
+    }
+
+    private static RequestSpecification admin() {
+        return AdminPassword.as("admin", AdminPassword.VALUE);
+    }
+}
