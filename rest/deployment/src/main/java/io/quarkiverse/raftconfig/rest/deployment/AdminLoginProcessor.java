@@ -29,10 +29,7 @@ import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.annotations.ExecutionTime;
 import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.LaunchModeBuildItem;
-import io.quarkus.resteasy.reactive.server.deployment.RequestContextFactoryBuildItem;
-import io.quarkus.resteasy.reactive.server.deployment.ResteasyReactiveDeploymentBuildItem;
 import io.quarkus.resteasy.reactive.server.deployment.ResteasyReactiveDeploymentInfoBuildItem;
-import io.quarkus.resteasy.reactive.server.runtime.ResteasyReactiveRecorder;
 import io.quarkus.resteasy.reactive.server.spi.MethodScannerBuildItem;
 import io.quarkus.vertx.http.deployment.FilterBuildItem;
 import io.quarkus.vertx.http.deployment.HttpRootPathBuildItem;
@@ -42,13 +39,11 @@ import io.quarkus.vertx.http.runtime.security.SecurityHandlerPriorities;
 
 /**
  * Leads a request with the password of {@code admin} through an application that has a security extension: past its login,
- * through its policies and filters, and past its routes (docs/design/http-api.md). Without that extension, Quarkus never learns
- * of this user.
+ * through its policies as that user, and through its routes without a user (docs/design/http-api.md). Without that extension,
+ * Quarkus never learns of this user.
  */
 @BuildSteps(onlyIf = { RaftConfigEnabled.class, RestProcessor.IsEnabled.class })
 public final class AdminLoginProcessor {
-    /** Filters have a negative order, and routes don't. Among handlers of the same order, Quarkus adds filters last. */
-    static final int BEFORE_ROUTES = -1;
     private static final int AFTER_AUTHORIZATION = -SecurityHandlerPriorities.AUTHORIZATION + 1;
     /** What Quarkus REST adds to the order of its route. Its own constant is private. */
     private static final int REST_OFFSET = 500;
@@ -73,21 +68,6 @@ public final class AdminLoginProcessor {
             transformers.produce(new AnnotationsTransformerBuildItem(AnnotationTransformation.forMethods()
                     .whenMethod(HttpAuthenticator.class, "attemptAuthentication")
                     .transform(it -> it.add(AdminLoginExemption.Exempt.class))));
-        }
-    }
-
-    /** @param servlet present if Quarkus REST runs in a servlet. Then it has no handler to which a request could skip */
-    @BuildStep
-    @Record(ExecutionTime.RUNTIME_INIT)
-    void skipRoutes(Optional<BesideSecurity> security, Optional<RequestContextFactoryBuildItem> servlet,
-            RaftConfigBuildTimeConfig config, HttpRootPathBuildItem root, ResteasyReactiveDeploymentInfoBuildItem info,
-            ResteasyReactiveDeploymentBuildItem deployment, ResteasyReactiveRecorder rest, RestRecorder recorder,
-            BuildProducer<RouteBuildItem> routes) {
-        if (security.isPresent() && servlet.isEmpty()) {
-            String api = RestProcessor.served(config, info);
-            routes.produce(root.routeBuilder().orderedRoute(api + "/*", BEFORE_ROUTES)
-                    .handler(recorder.onlyForAdmin(rest.handler(rest.restInitialHandler(deployment.getDeployment()))))
-                    .build());
         }
     }
 

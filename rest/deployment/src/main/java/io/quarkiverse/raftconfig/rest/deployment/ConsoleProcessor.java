@@ -45,6 +45,8 @@ public final class ConsoleProcessor {
     private static final Logger LOG = Logger.getLogger(ConsoleProcessor.class);
     private static final String DIRECTORY = ConsoleHandler.class.getPackageName().replace('.', '/') + '/'
             + ConsoleHandler.DIRECTORY;
+    /** Filters have a negative order. Among routes of the same order, those of extensions come first. */
+    private static final int AFTER_FILTERS = 0;
 
     @BuildStep
     void bean(RaftConfigBuildTimeConfig config, BuildProducer<AdditionalBeanBuildItem> beans) {
@@ -80,8 +82,9 @@ public final class ConsoleProcessor {
     @BuildStep
     @Record(ExecutionTime.RUNTIME_INIT)
     void serve(Optional<ConsoleBuildItem> console, RaftConfigBuildTimeConfig config, LaunchModeBuildItem launchMode,
-            Capabilities capabilities, RestRecorder recorder, HttpRootPathBuildItem root,
-            BuildProducer<RouteBuildItem> routes, BuildProducer<NativeImageResourceBuildItem> resources) {
+            Optional<AdminLoginProcessor.BesideSecurity> security, Capabilities capabilities, RestRecorder recorder,
+            HttpRootPathBuildItem root, BuildProducer<RouteBuildItem> routes,
+            BuildProducer<NativeImageResourceBuildItem> resources) {
         if (console.isEmpty()) {
             return;
         }
@@ -95,10 +98,13 @@ public final class ConsoleProcessor {
         if (secured) {
             routes.produce(root.routeBuilder().orderedRoute(path + "/*", RestProcessor.BEFORE_AUTHENTICATION)
                     .handler(recorder.consoleAdminCredentials(root.resolvePath(path), files)).build());
-            routes.produce(root.routeBuilder().orderedRoute(path + "/*", AdminLoginProcessor.BEFORE_ROUTES)
-                    .handler(recorder.onlyForAdmin(handler)).build());
             routes.produce(root.routeBuilder().orderedRoute(path + "/", RestProcessor.BEFORE_AUTHORIZATION)
                     .failureRoute().handler(recorder.consoleFailure()).build());
+        }
+        if (security.isPresent()) {
+            // A route such as /:tenant/ trusts the policies, which admin has passed. The files have no data of the store.
+            routes.produce(root.routeBuilder().orderedRoute(path + "/*", AFTER_FILTERS)
+                    .handler(recorder.onlyForAdmin(handler)).build());
         }
     }
 

@@ -52,14 +52,30 @@ abstract class AdminBesideTenants {
     }
 
     @Test
-    void opensNoRouteOfTheServiceThatHasThePathOfOurs() {
+    void opensNoRouteOfTheServiceThatHasThePathOfTheConsole() {
         admin().get(PAGE).then().statusCode(200).contentType("text/html");
         admin().get(PAGE + "console.js").then().statusCode(200).contentType(containsString("javascript"));
-        admin().get(API + "status").then().statusCode(200).contentType("application/json");
-        admin().post(API + "snapshots").then().contentType(containsString("json"));
+
+        assertThat(service.served).isEmpty();
+    }
+
+    @Test
+    void opensNoResourceOfTheServiceThatHasThePathOfAnOperation() {
         admin().get(API + "applications").then().statusCode(200).contentType("application/json");
 
         assertThat(service.served).isEmpty();
+    }
+
+    /** Nothing tells such a route from a guard before it has run. */
+    @Test
+    void aRouteOfTheServiceThatHasThePathOfAnOperationAnswersWithoutTheIdentity() {
+        admin().get(API + "status").then().statusCode(200).body(equalTo("of the service")).header("User", "");
+    }
+
+    @Test
+    void theGuardsOfTheServiceStillApply() {
+        Guards.stopAdmin(API + "properties", "order -50", "order -1", "filter", "route");
+        Guards.stopAdmin(PAGE, "order -50", "order -1", "filter");
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.hamcrest.Matchers.startsWith;
 
 import java.io.IOException;
 
+import jakarta.inject.Inject;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,10 +20,14 @@ import io.restassured.RestAssured;
 class AdminPasswordTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
-            .withApplicationRoot(jar -> jar.addClasses(AdminPassword.class, GreetingResource.class, PathSpellings.class))
+            .withApplicationRoot(jar -> jar.addClasses(AdminPassword.class, GreetingResource.class, PathSpellings.class,
+                    Guards.class))
             .overrideConfigKey("quarkus.raft-config.rest.security", "required")
             .overrideConfigKey("greeting", "Hi")
             .overrideRuntimeConfigKey(AdminPassword.SETTING, AdminPassword.VALUE);
+
+    @Inject
+    Guards guards;
 
     @Test
     void opensTheApiAndTheConsole() {
@@ -37,6 +43,17 @@ class AdminPasswordTest {
     @Test
     void noSpellingOfAPathGetsPastTheLogin() throws IOException {
         assertThat(PathSpellings.notRejected(RestAssured.port, "/raft-config/v1")).isEmpty();
+    }
+
+    @Test
+    void theGuardsOfTheApplicationStillApply() {
+        Guards.stopAdmin(AdminPassword.API + "properties", "order -50", "order -1", "filter", "route");
+        Guards.stopAdmin(AdminPassword.PAGE, "order -50", "order -1", "filter", "route");
+    }
+
+    @Test
+    void noRouteOfTheApplicationGetsTheIdentity() {
+        guards.noneGetsTheIdentityOfAdmin();
     }
 
     @Test

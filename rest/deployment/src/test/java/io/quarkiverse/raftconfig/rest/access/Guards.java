@@ -62,6 +62,12 @@ public class Guards {
         assertThat(sawAdmin).isEmpty();
     }
 
+    static void stopAdmin(String path, String... guards) {
+        for (String guard : guards) {
+            assertThat(admin().header("Stop", guard).get(path).statusCode()).as(guard + " at " + path).isEqualTo(403);
+        }
+    }
+
     private static RequestSpecification admin() {
         return AdminPassword.as("admin", AdminPassword.VALUE);
     }

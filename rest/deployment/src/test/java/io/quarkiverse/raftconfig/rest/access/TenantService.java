@@ -22,6 +22,7 @@ import io.quarkus.security.identity.request.TrustedAuthenticationRequest;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.quarkus.vertx.http.runtime.security.ChallengeData;
 import io.quarkus.vertx.http.runtime.security.HttpAuthenticationMechanism;
+import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
 import io.smallrye.mutiny.Uni;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -46,6 +47,9 @@ public class TenantService {
 
     private void serve(RoutingContext request) {
         served.add(request.normalizedPath());
+        if (request.user() instanceof QuarkusHttpUser user) {
+            request.response().putHeader("User", user.getSecurityIdentity().getPrincipal().getName());
+        }
         var unused = request.end("of the service");
     }
 

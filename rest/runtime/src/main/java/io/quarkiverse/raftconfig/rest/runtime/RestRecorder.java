@@ -79,7 +79,6 @@ public class RestRecorder {
             if (AdminLogin.identityOf(context) == null) {
                 context.next();
             } else {
-                AdminLogin.show(context);
                 handler.handle(context);
             }
         };
