@@ -188,6 +188,8 @@ public final class ConsoleHandler {
     }
 
     private static void send(RoutingContext context, File file) {
+        // For the access log.
+        AdminLogin.show(context);
         HttpServerResponse response = context.response()
                 .putHeader("Content-Security-Policy", ALLOWED_CONTENT)
                 .putHeader("X-Content-Type-Options", "nosniff")

@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.Response;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.rest.access.AdminLogin;
 import io.quarkiverse.raftconfig.rest.access.Authentication;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
@@ -173,7 +174,7 @@ public class RequestFilter {
         long max = Math.min(Math.min(scope.bodyBytesMax(), kind.bytesMax(limits)), Integer.MAX_VALUE - 8);
         if (RequestBodyReader.contentLength(context.request()) > max) {
             UnreadBody.skipAndClose(context, true);
-            write(context.request(), kind.exceeded(max, limits));
+            write(context, kind.exceeded(max, limits));
             return;
         }
         MemoryClaim memory = budget.claimOf(context, caller::account);
@@ -188,10 +189,13 @@ public class RequestFilter {
 
     private void reject(RoutingContext context, boolean hasRight, Problem problem) {
         UnreadBody.skip(context, hasRight);
-        write(context.request(), problem);
+        write(context, problem);
     }
 
-    private void write(HttpServerRequest request, Problem problem) {
+    private void write(RoutingContext context, Problem problem) {
+        // For the access log.
+        AdminLogin.show(context);
+        HttpServerRequest request = context.request();
         Response built = responses.of(problem);
         HttpServerResponse response = request.response().setStatusCode(built.getStatus());
         built.getStringHeaders().forEach((String name, List<String> values) -> response.putHeader(name, values));

@@ -38,9 +38,8 @@ import io.quarkus.vertx.http.runtime.security.HttpAuthenticator;
 import io.quarkus.vertx.http.runtime.security.SecurityHandlerPriorities;
 
 /**
- * Leads a request with the password of {@code admin} through an application that has a security extension: past its login,
- * through its policies as that user, and through its routes without a user (docs/design/http-api.md). Without that extension,
- * Quarkus never learns of this user.
+ * Leads a request with the password of {@code admin} through the application: past its login, through its policies and REST
+ * filters as that user, and through its routes without a user (docs/design/http-api.md).
  */
 @BuildSteps(onlyIf = { RaftConfigEnabled.class, RestProcessor.IsEnabled.class })
 public final class AdminLoginProcessor {
@@ -73,10 +72,10 @@ public final class AdminLoginProcessor {
 
     @BuildStep
     @Record(ExecutionTime.RUNTIME_INIT)
-    void hideFromRoutes(Optional<BesideSecurity> security, RaftConfigBuildTimeConfig config,
+    void hideFromRoutes(RaftConfigBuildTimeConfig config, LaunchModeBuildItem launchMode,
             Capabilities capabilities, HttpRootPathBuildItem root, ResteasyReactiveDeploymentInfoBuildItem info,
             RestRecorder recorder, BuildProducer<RouteBuildItem> routes, BuildProducer<FilterBuildItem> filters) {
-        if (security.isEmpty()) {
+        if (!RestProcessor.isSecured(config, launchMode)) {
             return;
         }
         String api = RestProcessor.served(config, info);
@@ -91,8 +90,9 @@ public final class AdminLoginProcessor {
     }
 
     @BuildStep
-    void barResources(Optional<BesideSecurity> security, BuildProducer<MethodScannerBuildItem> scanners) {
-        if (security.isPresent()) {
+    void barResources(RaftConfigBuildTimeConfig config, LaunchModeBuildItem launchMode,
+            BuildProducer<MethodScannerBuildItem> scanners) {
+        if (RestProcessor.isSecured(config, launchMode)) {
             scanners.produce(new MethodScannerBuildItem(new ResourceBarrier()));
         }
     }

@@ -37,6 +37,8 @@ abstract class AdminBesideTenants {
                 .overrideConfigKey("quarkus.http.auth.permission.plans.paths", API + "plans")
                 .overrideConfigKey("quarkus.http.auth.permission.plans.policy", "planners")
                 .overrideConfigKey("quarkus.http.auth.policy.planners.roles.raft-config-admin", "planner")
+                .overrideConfigKey("quarkus.http.access-log.enabled", "true")
+                .overrideConfigKey("quarkus.http.access-log.pattern", "%u %s %U")
                 .overrideRuntimeConfigKey(AdminPassword.SETTING, AdminPassword.VALUE);
     }
 
@@ -102,6 +104,16 @@ abstract class AdminBesideTenants {
         admin().header("Rewrite", "/unknown").get(API + "properties");
 
         guards.noneGetsTheIdentityOfAdmin();
+    }
+
+    @Test
+    void restFiltersSeeTheUser() {
+        guards.restFiltersSeeAdmin();
+    }
+
+    @Test
+    void theAccessLogNamesTheUser() {
+        Guards.theAccessLogNamesAdmin();
     }
 
     @Test

@@ -24,6 +24,8 @@ class AdminPasswordTest {
                     Guards.class))
             .overrideConfigKey("quarkus.raft-config.rest.security", "required")
             .overrideConfigKey("greeting", "Hi")
+            .overrideConfigKey("quarkus.http.access-log.enabled", "true")
+            .overrideConfigKey("quarkus.http.access-log.pattern", "%u %s %U")
             .overrideRuntimeConfigKey(AdminPassword.SETTING, AdminPassword.VALUE);
 
     @Inject
@@ -54,6 +56,16 @@ class AdminPasswordTest {
     @Test
     void noRouteOfTheApplicationGetsTheIdentity() {
         guards.noneGetsTheIdentityOfAdmin();
+    }
+
+    @Test
+    void restFiltersSeeTheUser() {
+        guards.restFiltersSeeAdmin();
+    }
+
+    @Test
+    void theAccessLogNamesTheUser() {
+        Guards.theAccessLogNamesAdmin();
     }
 
     @Test

@@ -100,7 +100,8 @@ public final class AdminLogin {
 
     /** Makes such a request anonymous until {@link #show}. */
     public static void hide(RoutingContext request) {
-        if (identityOf(request) == null) {
+        boolean mayHaveUser = request.user() != null || request.get(QuarkusHttpUser.DEFERRED_IDENTITY_KEY) != null;
+        if (identityOf(request) == null || !mayHaveUser) {
             return;
         }
         if (request.user() instanceof QuarkusHttpUser user && !user.getSecurityIdentity().isAnonymous()) {
