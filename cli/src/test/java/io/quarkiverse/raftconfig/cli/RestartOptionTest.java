@@ -141,6 +141,8 @@ class RestartOptionTest {
         store.answer(json(UNCHANGED));
 
         assertThat(user.run("rollback", "2", "--yes", "--restart", "--app", "kiosk").failure(8)).contains("did not start");
+        assertThat(user.run("rollback", "2", "--yes", "--restart").failure(8)).contains("did not start");
+        assertThat(user.run("restart", "--yes").failure(8)).contains("did not start");
     }
 
     @Test

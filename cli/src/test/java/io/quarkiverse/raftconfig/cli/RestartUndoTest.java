@@ -99,7 +99,7 @@ class RestartUndoTest {
     @Test
     void anUndoNeedsAFailedFirstStart() {
         store.at("/restarts", running("a"), step("failed", FAILED_START));
-        assertNotUndone(set(), "it is not known to have stopped the first start");
+        assertNotUndone(set(), "the failed start may have another cause");
 
         store.at("/restarts", running("a"), step("timed-out", ""));
         assertNotUndone(set(), "no instance has reported a failed start");

@@ -43,10 +43,10 @@ public record RunningApplications(Json node, Json census) {
         return census.list("applications").stream().anyMatch(it -> it.text("name").equals(application));
     }
 
-    /** Whether a start of {@code application} has failed with the values that are still stored. */
-    public boolean failsToStart(@Nullable String application) {
-        return census.list("failedStarts").stream()
-                .anyMatch(it -> it.text("application").equals(application) && !it.isTrue("changedSinceFailure"));
+    /** The applications whose start has failed with the values that are still stored. */
+    public List<String> failing() {
+        return census.list("failedStarts").stream().filter(it -> !it.isTrue("changedSinceFailure"))
+                .map(it -> it.text("application")).distinct().toList();
     }
 
     /** The names of those with an instance that needs a restart, sorted. */

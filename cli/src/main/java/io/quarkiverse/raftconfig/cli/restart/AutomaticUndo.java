@@ -71,7 +71,7 @@ final class AutomaticUndo {
         } else if (!result.text("state").equals("failed")) {
             return Optional.of("no instance has reported a failed start");
         } else if (!result.isTrue("firstStartFailed")) {
-            return Optional.of("it is not known to have stopped the first start");
+            return Optional.of("the failed start may have another cause");
         } else if (!isAllowed) {
             return Optional.of("the command never undoes an undo, a rollback or an approval by itself");
         }

@@ -41,6 +41,9 @@ public final class RequestedRestart {
             return several(waiting);
         } else if (running.isEmbeddedIn(running.own())) {
             return restart(running.own(), running);
+        } else if (!running.failing().isEmpty()) {
+            // Its instances are not counted, so they don't wait. The store reports the failure.
+            return restart(running.failing().get(0), running);
         } else if (!running.isComplete()) {
             return RestartOutcome.ofUnknownApplications(context);
         }

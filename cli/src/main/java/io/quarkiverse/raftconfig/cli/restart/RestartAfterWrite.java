@@ -55,8 +55,9 @@ public final class RestartAfterWrite {
     private RestartOutcome restartWaiting() {
         RunningApplications now = RunningApplications.tryToRead(context.store());
         List<String> waiting = chosen(now.waiting());
-        // An instance that fails to start is not counted, so it does not wait either.
-        boolean isCertain = now.isComplete() && !written.hasUnknownEffect() && !now.failsToStart(context.application());
+        // An instance that fails to start is not counted, so it does not wait either. The store reports its failure.
+        waiting = waiting.isEmpty() ? chosen(now.failing()).stream().limit(1).toList() : waiting;
+        boolean isCertain = now.isComplete() && !written.hasUnknownEffect();
         if (!waiting.isEmpty()) {
             return restartOneOf(waiting);
         } else if (isCertain) {
