@@ -135,10 +135,11 @@ public final class Demo {
         out.println(bold("  Three replicas of a shop agree on its configuration. There is no config server."));
         found();
         change();
+        restartForNewValues();
+        follow();
         rejectATypo();
         tryAWrongAddress();
         rollOutAFeature();
-        restartForNewValues();
         Replica killed = killTheLeader();
         if (exit) {
             orders.forEach(Replica::close);
@@ -155,23 +156,28 @@ public final class Demo {
     }
 
     private void found() {
-        title("1  Three replicas of the shop form a cluster, and the service orders follows it");
+        title("1  Three replicas of the shop form a cluster");
         long start = System.nanoTime();
         cluster.replicas().forEach(Replica::start);
-        orders.forEach(Replica::start);
         cluster.replicas().forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
         Replica leader = cluster.awaitLeader(Cluster.START_TIMEOUT);
         cluster.replicas().forEach(it -> introduce(it, it == leader ? "leader" : "member"));
-        for (Replica instance : orders) {
-            instance.awaitReady(Cluster.START_TIMEOUT);
-            introduce(instance, "no disk");
-        }
         print("ready after %.1f s, JVM starts included", (System.nanoTime() - start) / 1e9);
         showHealth();
     }
 
+    private void follow() {
+        title("5  The service orders follows the shop");
+        orders.forEach(Replica::start);
+        for (Replica instance : orders) {
+            instance.awaitReady(Cluster.START_TIMEOUT);
+            introduce(instance, "no disk");
+        }
+        showOffers(20);
+    }
+
     private void showHealth() {
-        for (Replica process : Stream.concat(cluster.alive().stream(), orders.stream()).toList()) {
+        for (Replica process : Stream.concat(cluster.alive().stream(), orders.stream().filter(Replica::isAlive)).toList()) {
             JsonNode health = Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(
                     () -> dataOfOurCheck(process.get("/q/health/group/raft-config").json()),
                     it -> cluster.alive().stream().anyMatch(member -> member.id().equals(it.path("leader").asText())));
@@ -198,7 +204,7 @@ public final class Demo {
     }
 
     private void rejectATypo() {
-        title("3  A typo is rejected by the application that would use it");
+        title("6  A typo is rejected by the application that would use it");
         // On a busy machine, the first check of a new JVM may be too late to count.
         Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO)
                 .until(() -> !send(TIMEOUT, "?dryRun=true", "5 secnods").isSuccess());
@@ -207,7 +213,7 @@ public final class Demo {
     }
 
     private void tryAWrongAddress() {
-        title("4  A wrong address is tried on one instance, and taken back");
+        title("7  A wrong address is tried on one instance, and taken back");
         try (DemoOrders customers = new DemoOrders(orders)) {
             put(PAYMENTS, "", customers.address(), 201);
             customers.begin();
@@ -221,7 +227,7 @@ public final class Demo {
     }
 
     private void rollOutAFeature() {
-        title("5  A feature flag is on for the same customers (#) on each instance");
+        title("8  A feature flag is on for the same customers (#) on each instance");
         showCustomers("20%", 201);
         showCustomers("50%", 200);
     }
@@ -243,11 +249,11 @@ public final class Demo {
     }
 
     private void restartForNewValues() {
-        title("6  A value that the shop reads only at its start takes a restart, one replica at a time");
+        title("3  A value that the shop reads only at its start takes a restart, one replica at a time");
         command("set seller.currency CHF --restart", 0);
         cluster.replicas().forEach(it -> print("%-8s  two cups cost %s", it.id(), quote(it)));
 
-        title("7  A value with which the shop can't start reaches one replica, and is undone");
+        title("4  A value with which the shop can't start reaches one replica, and is undone");
         command("set catalog.fees.express.percent 120 --and catalog.fees.express.label=Express --restart", 8);
         print("all three replicas are ready again");
     }
@@ -260,11 +266,12 @@ public final class Demo {
 
     private Replica killTheLeader() {
         Replica leader = cluster.awaitLeader(Cluster.START_TIMEOUT);
-        title("8  kill -9 " + leader.handle().pid() + ", the leader " + leader.id());
+        title("9  kill -9 " + leader.handle().pid() + ", the leader " + leader.id());
         Cluster.Takeover takeover = cluster.killAndWrite(leader, DISCOUNT, "25");
         print("PUT %s = 25   is acknowledged %s after the kill; %s leads now", DISCOUNT, millis(takeover.firstAck()),
                 cluster.awaitLeader(Cluster.START_TIMEOUT).id());
         showPrices(25);
+        showOffers(25);
         showHealth();
         return leader;
     }
@@ -292,6 +299,9 @@ public final class Demo {
                     .until(() -> process.get("/shop/config").json().path("discountPercent").asInt() == percent);
             print("%-8s  two cups cost %s", process.id(), quote(process));
         }
+    }
+
+    private void showOffers(int percent) {
         String offer = percent + " % off";
         for (Replica instance : orders) {
             Awaitility.await().atMost(PATIENCE).pollDelay(Duration.ZERO)

@@ -32,7 +32,7 @@ record DemoCommand(Path script, Cluster cluster) {
         CompletableFuture<Void> printed = CompletableFuture
                 .runAsync(() -> command.inputReader(StandardCharsets.UTF_8).lines().forEach(output));
         // The demo is the supervisor, as Kubernetes or systemd would be.
-        Awaitility.await().atMost(Duration.ofMinutes(15)).pollInSameThread().until(() -> {
+        Awaitility.await().atMost(Duration.ofMinutes(5)).pollInSameThread().until(() -> {
             cluster.replicas().stream().filter(it -> !it.isAlive()).forEach(Replica::start);
             return !command.isAlive() && cluster.replicas().stream().allMatch(DemoCommand::isReady);
         });

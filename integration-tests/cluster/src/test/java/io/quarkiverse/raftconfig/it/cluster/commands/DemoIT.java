@@ -27,21 +27,22 @@ class DemoIT {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
     @Test
-    void showsAChangeRejectsTwoBadOnesAndOutlivesItsLeader(@TempDir Path directory) throws Exception {
+    void showsChangesRejectsBadOnesAndOutlivesItsLeader(@TempDir Path directory) throws Exception {
         // when the demo is run to its end
         Run run = demo(directory, "--exit");
 
         // then its output describes every step
         assertThat(run.exit).as(run.transcript).isZero();
         assertThat(run.transcript).containsSubsequence(
-                "1  Three replicas of the shop form a cluster", "leader", "orders-2", "no disk",
-                "2  A change", "two cups cost 24.90 EUR", "orders-2  offers 20 % off",
-                "3  A typo", "422", "must be a duration", "orders.Payments#timeout",
-                "4  A wrong address", "422", "requests fail", "never stored",
-                "5  A feature flag", "= 20%", "orders-2", "#", "= 50%", "orders-2", "#",
-                "6  A value", "--restart", "All 3 instances use revision", "two cups cost 24.90 CHF",
-                "7  A value", "did not start", "has undone", "all three replicas are ready again",
-                "8  kill -9", "leads now", "two cups cost 23.65 CHF", "orders-2  offers 25 % off",
+                "1  Three replicas of the shop form a cluster", "leader",
+                "2  A change", "two cups cost 24.90 EUR",
+                "3  A value", "--restart", "All 3 instances use revision", "two cups cost 24.90 CHF",
+                "4  A value", "did not start", "has undone", "all three replicas are ready again",
+                "5  The service orders", "orders-2", "no disk", "orders-2  offers 20 % off",
+                "6  A typo", "422", "must be a duration", "orders.Payments#timeout",
+                "7  A wrong address", "422", "requests fail", "never stored",
+                "8  A feature flag", "= 20%", "orders-2", "#", "= 50%", "orders-2", "#",
+                "9  kill -9", "leads now", "two cups cost 23.65 CHF", "orders-2  offers 25 % off",
                 "orders-2  /q/health: leader ",
                 "All replicas stopped.");
 
