@@ -87,6 +87,11 @@ public record TimeLimits(int factor) {
         return 4_000 * factor;
     }
 
+    /** For the readiness checks of an application, as long as the probe that Quarkus generates waits. */
+    public int readinessSeconds() {
+        return 10 * factor;
+    }
+
     /** How long an instance that leaves for a restart waits for the next order. Longer than a step with two roll calls. */
     public int exitOrderMillis() {
         return 15_000 * factor;

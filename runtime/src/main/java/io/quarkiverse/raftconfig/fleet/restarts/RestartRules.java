@@ -151,19 +151,17 @@ public final class RestartRules {
         } else if (group.instances().size() < before.instances()) {
             return "only " + group.instances().size() + " of " + before.instances() + " instances are connected";
         }
-        return null;
+        List<String> notReady = group.select(it -> it.startRevision() >= group.revision() && it.health() == Health.NOT_READY)
+                .stream().map(Instance::node).toList();
+        return notReady.isEmpty() ? null : "these have the new values, but are not ready: " + RestartGroup.listed(notReady);
     }
 
     private RestartStep claim(List<Instance> candidates) {
         Before before = Objects.requireNonNull(progress.before());
         Instance first = candidates.get(0);
         int serving = group.select(Instance::serves).size();
-        List<String> notReady = group.select(it -> it.startRevision() >= group.revision() && !it.serves()).stream()
-                .map(Instance::node).toList();
         String obstacle = group.obstacle(first, terms.acceptsDowntime());
-        if (!notReady.isEmpty()) {
-            return waitBecause("the start of " + RestartGroup.listed(notReady) + " with the new values has not ended ready");
-        } else if (serving < before.ready()) {
+        if (serving < before.ready()) {
             return waitBecause("only " + serving + " instances are ready, and " + before.ready() + " were before");
         } else if (obstacle != null || isLate()) {
             return waitBecause(Objects.requireNonNullElse(obstacle, first.node() + " has not left"));
@@ -241,7 +239,8 @@ public final class RestartRules {
 
     private @Nullable String whyLeftOut(Instance instance) {
         if (RestartGroup.isEarlier(instance)) {
-            return "an earlier version of the extension can't be asked, and lacks quarkus.raft-config.restart.supervised";
+            return "an earlier version of the extension can't restart itself. Update it, and set "
+ + "quarkus.raft-config.restart.supervised";
         } else if (instance.support() == Support.PINNED) {
             return "quarkus.raft-config.startup.values keeps the old values. Remove that setting";
         }

@@ -37,7 +37,8 @@ public final class LocalRestart {
     private final Runnable beforeExit;
     /** Null until the application has started. */
     private volatile @Nullable Long startedAtMillis;
-    private CompletableFuture<Boolean> readiness = CompletableFuture.completedFuture(false);
+    private CompletableFuture<Void> checks = CompletableFuture.completedFuture(null);
+    private volatile @Nullable Checks lastChecks;
 
     /**
      * @param startRevision of the values that it has read first
@@ -86,13 +87,27 @@ public final class LocalRestart {
     private record Condition(Health health, Set<String> oldValues) {
     }
 
-    /** Roll calls share checks that are still running, so that a check which hangs takes only one thread. */
+    /**
+     * Roll calls share checks that are still running, so that a check which hangs takes only one thread. If the checks take
+     * longer than a roll call, their previous result counts.
+     *
+     * @return fails if there is no recent result, because a load balancer may wait longer for slow checks
+     */
     private synchronized CompletableFuture<Boolean> readiness(long timeoutMillis) {
-        if (readiness.isDone()) {
-            readiness = CompletableFuture.completedFuture(application.isReady()).thenApplyAsync(Supplier::get, threads)
-                    .exceptionally(failure -> false);
+        if (checks.isDone()) {
+            checks = CompletableFuture.completedFuture(application.isReady()).thenApplyAsync(Supplier::get, threads)
+                    .exceptionally(failure -> false).thenAccept(isReady -> lastChecks = new Checks(isReady, now()));
         }
-        return readiness.copy().completeOnTimeout(false, timeoutMillis, TimeUnit.MILLISECONDS);
+        return checks.copy().completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS).thenApply(done -> {
+            Checks last = lastChecks;
+            if (last == null || now() - last.atMillis > node.limits().exitOrderMillis()) {
+                throw new IllegalStateException("the readiness checks have not answered yet");
+            }
+            return last.areUp;
+        });
+    }
+
+    private record Checks(boolean areUp, long atMillis) {
     }
 
     private Health health(boolean isReady, long startedAt) {
@@ -129,8 +144,11 @@ public final class LocalRestart {
     /** The same orderly stop as after a signal. {@code Quarkus.asyncExit} would not end a main method of the application. */
     @SuppressWarnings("SystemExitOutsideMain")
     private void exit() {
-        beforeExit.run();
-        System.exit(EXIT_CODE);
+        try {
+            beforeExit.run();
+        } finally {
+            System.exit(EXIT_CODE);
+        }
     }
 
     private long now() {

@@ -27,12 +27,14 @@ public class ReadinessTrialProbe implements TrialHealthProbe {
 
     private final SmallRyeHealthReporter reporter;
     private final Duration timeout;
+    private final Duration readinessTimeout;
     /** The checks for trials, as of the last call. */
     private List<String> own = List.of();
 
     ReadinessTrialProbe(SmallRyeHealthReporter reporter, TimeLimits limits) {
         this.reporter = reporter;
         this.timeout = Duration.ofSeconds(limits.sampleSeconds());
+        this.readinessTimeout = Duration.ofSeconds(limits.readinessSeconds());
     }
 
     @Override
@@ -58,7 +60,7 @@ public class ReadinessTrialProbe implements TrialHealthProbe {
         ManagedContext context = Arc.container().requestContext();
         context.activate();
         try {
-            return down(reporter.getReadinessAsync().await().atMost(timeout)).findAny().isEmpty();
+            return down(reporter.getReadinessAsync().await().atMost(readinessTimeout)).findAny().isEmpty();
         } finally {
             context.terminate();
         }

@@ -124,6 +124,13 @@ class RestartRulesTest {
     }
 
     @Test
+    void aSecondRunDoesNotCallAnInstanceDoneThatIsNotReadyWithTheValues() {
+        instances.add(instance("a", false, Support.SUPERVISED, Health.NOT_READY, 4, Stage.STAYING));
+
+        assertThat(step()).returns(State.RUNNING, RestartStep::state).extracting(RestartStep::detail).asString().contains("not ready: a");
+    }
+
+    @Test
     void onlyAReportedFailureOfTheSameBuildIsEvidenceAgainstTheValues() {
         followers("abc");
         exit("c");

@@ -2,10 +2,10 @@ package io.quarkiverse.raftconfig.fleet.restarts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,9 @@ final class SimulatedCaller {
     private long answeredAt;
     /** The processes that have answered the last roll call. */
     private Set<Long> answered = Set.of();
-    /** Whether the store has counted all instances at the beginning. It can't know a follower that is connected to no member. */
+    /**
+     * Whether the store has counted all instances at the beginning. It can't know a follower that is connected to no member.
+     */
     private boolean hasCountedAll;
     /** Null while it runs, and if no member has answered until the deadline. */
     @Nullable

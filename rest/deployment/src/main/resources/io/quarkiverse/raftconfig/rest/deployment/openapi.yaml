@@ -3103,7 +3103,7 @@ components:
         failedStart: {$ref: '#/components/schemas/RaftConfigFailedStarts'}
         firstStartFailed:
           type: boolean
-          description: Only if a build that waited for the restart has reported a failed start with the revision, and no instance is ready with it.
+          description: Only if a build that waited for the restart has reported a failed start with the revision, that start has used no later change, and no instance is ready with it.
         next: {type: string, description: Only while the state is `running`.}
     RaftConfigFailedStarts:
       type: object

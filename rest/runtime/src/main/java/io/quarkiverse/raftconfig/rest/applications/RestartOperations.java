@@ -1,5 +1,8 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
+import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
+import java.util.stream.Stream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -63,7 +66,7 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
     public Uni<ResponseBuilder> step(ApiCall call) {
         MemberNode member = MembershipOperations.requireMember(fleet.node());
         Request request = read(call);
-        requireRight(request);
+        requireRight(request, MembershipOperations.applicationsOf(fleet).builds().stream());
         Uni<Void> paused = request.progress == null ? Uni.createFrom().voidItem()
                 : RequestWorkers.outcomeOf(member, () -> CompletableFuture.runAsync(() -> {
                 }, CompletableFuture.delayedExecutor(PAUSE.toMillis(), TimeUnit.MILLISECONDS, member.workers())));
@@ -115,13 +118,13 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
     }
 
     /** An application without own properties reads only shared ones. The members of a shared store serve all applications. */
-    private void requireRight(Request request) {
+    private void requireRight(Request request, Stream<ApplicationBuild> builds) {
         String application = request.application;
         if (application.equals(own.application()) && !isEmbedded()) {
             request.caller.requireAdmin("the restart of the store");
             return;
         }
-        boolean lacksOwnProperties = MembershipOperations.applicationsOf(fleet).builds().stream()
+        boolean lacksOwnProperties = builds
                 .anyMatch(it -> it.application().equals(application) && !it.has(application));
         request.caller.requireWriteBelow(lacksOwnProperties ? "" : ParsedName.withProfile(application, ""));
     }
@@ -139,6 +142,8 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
     }
 
     private CompletionStage<ObjectNode> decide(Request request, RestartGroup group, Executor workers) {
+        // The roll call may have found a build that was not announced yet.
+        requireRight(request, group.instances().stream().map(Instance::build));
         if (group.instances().stream().anyMatch(Instance::isMember) && !request.application.equals(own.application())) {
             request.caller.requireAdmin("the restart of members of the store");
         }
@@ -155,7 +160,9 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
         return obeyed.thenCombineAsync(failureView(failed, request.caller), (answers, failure) -> {
             RestartProgress progress = step.progress().seeing(
                     new RestartGroup(group.application(), group.revision(), group.members(), answers).instances(), now);
-            return RestartViews.view(group, step, progress, failure, now);
+            ObjectNode view = RestartViews.view(group, step, progress, failure, now);
+            boolean isEvidence = failed != null && step.isFirstFailure() && !usesLaterChange(failed.latest(), group.revision());
+            return isEvidence ? view.put("firstStartFailed", true) : view;
         }, workers);
     }
 
@@ -173,6 +180,14 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
                 .filter(it -> it.latest().revision() >= group.revision()
                         || !FailedStartViews.hasChangedSince(it.latest(), state))
                 .findFirst().orElse(null);
+    }
+
+    /** Whether the start may have failed because of a later write than that of {@code revision}. */
+    private boolean usesLaterChange(InstanceStart start, long revision) {
+        StartInputs inputs = start.inputs();
+        return fleet.node().state().visible().newestFirst().takeWhile(it -> it.revision() > revision)
+                .filter(it -> it.revision() <= start.revision()).flatMap(it -> it.changes().stream())
+                .anyMatch(it -> inputs == null || inputs.changed().contains(it.name()));
     }
 
     private CompletionStage<Optional<ObjectNode>> failureView(@Nullable FailedStarts failed, Caller caller) {

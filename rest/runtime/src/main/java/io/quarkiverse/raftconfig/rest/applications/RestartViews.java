@@ -36,9 +36,6 @@ final class RestartViews {
         step.returned().forEach(
                 it -> returned.addObject().put("node", it.node()).put("afterMillis", Math.max(0, now - it.sinceMillis())));
         failedStart.ifPresent(it -> view.set("failedStart", it));
-        if (step.isFirstFailure()) {
-            view.put("firstStartFailed", true);
-        }
         return step.state() == RestartStep.State.RUNNING ? view.put("next", RestartCodec.text(progress)) : view;
     }
 
