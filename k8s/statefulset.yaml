@@ -123,6 +123,14 @@ spec:
             # A pod is ready when it has joined and has the current values. It stays ready while the cluster has no majority.
             - name: QUARKUS_RAFT_CONFIG_HEALTH_READINESS
               value: once
+            # The store may end the process for values that need a restart, because Kubernetes starts it again. Remove this if the
+            # readiness probe does not include the check of the extension: requests would fail.
+            - name: QUARKUS_RAFT_CONFIG_RESTART_SUPERVISED
+              value: "true"
+            # Before that, the pod is not ready for so long, because no preStop hook runs: periodSeconds times failureThreshold of
+            # the readiness probe, and 5 seconds for the Service to change.
+            - name: QUARKUS_RAFT_CONFIG_RESTART_DRAIN_TIME
+              value: 9s
             # The first start waits for all three volumes and images. The startup probe has to wait longer than that.
             - name: QUARKUS_RAFT_CONFIG_STARTUP_TIMEOUT
               value: 10m

@@ -36,6 +36,10 @@
   value: /var/lib/raft-config/node
 - name: QUARKUS_RAFT_CONFIG_HEALTH_READINESS
   value: once
+- name: QUARKUS_RAFT_CONFIG_RESTART_SUPERVISED
+  value: "true"
+- name: QUARKUS_RAFT_CONFIG_RESTART_DRAIN_TIME
+  value: 9s
 - name: QUARKUS_RAFT_CONFIG_STARTUP_TIMEOUT
   value: 10m
 - name: JAVA_MAX_MEM_RATIO

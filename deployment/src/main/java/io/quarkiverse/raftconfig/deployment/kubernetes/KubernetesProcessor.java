@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.deployment.kubernetes;
 
 import java.util.List;
+import java.util.Optional;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
@@ -11,6 +12,7 @@ import io.quarkus.deployment.annotations.BuildSteps;
 import io.quarkus.deployment.builditem.ApplicationInfoBuildItem;
 import io.quarkus.kubernetes.spi.DecoratorBuildItem;
 import io.quarkus.kubernetes.spi.KubernetesDeploymentTargetBuildItem;
+import io.quarkus.kubernetes.spi.KubernetesHealthReadinessPathBuildItem;
 import io.smallrye.config.SmallRyeConfig;
 
 /** With {@code quarkus-kubernetes}, the generated manifests have what the nodes need, for each target. */
@@ -18,14 +20,16 @@ import io.smallrye.config.SmallRyeConfig;
 final class KubernetesProcessor {
     @BuildStep
     void nodes(List<KubernetesDeploymentTargetBuildItem> targets, ApplicationInfoBuildItem application,
-            BuildProducer<DecoratorBuildItem> decorators) {
+            Optional<KubernetesHealthReadinessPathBuildItem> readiness, BuildProducer<DecoratorBuildItem> decorators) {
+        String readinessPath = readiness.map(KubernetesHealthReadinessPathBuildItem::getPath).orElse(null);
         // Without that extension there are no targets, and the classes of the decorators can't be loaded.
         targets.stream().filter(KubernetesDeploymentTargetBuildItem::isEnabled)
                 .map(KubernetesDeploymentTargetBuildItem::getName).distinct().forEach(it -> {
                     ApplicationWorkload workload = new ApplicationWorkload(name(it, application),
                             ConfigProvider.getConfig().unwrap(SmallRyeConfig.class));
+                    ReadinessEndpoints endpoints = ReadinessEndpoints.of(readinessPath, workload.config());
                     decorators.produce(new DecoratorBuildItem(it, new StatefulSetDecorator(it, workload)));
-                    decorators.produce(new DecoratorBuildItem(it, new ReadinessDecorator(workload)));
+                    decorators.produce(new DecoratorBuildItem(it, new ReadinessDecorator(workload, endpoints)));
                     decorators.produce(new DecoratorBuildItem(it, new InitJobDecorator(workload)));
                     decorators.produce(new DecoratorBuildItem(it, new FollowerDecorator(workload)));
                 });

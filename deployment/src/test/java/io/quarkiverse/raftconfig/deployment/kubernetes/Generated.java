@@ -23,7 +23,7 @@ final class Generated {
         ApplicationWorkload shop = new ApplicationWorkload("shop", new SmallRyeConfigBuilder().addDefaultInterceptors()
                 .withSources(new PropertiesConfigSource(properties, "application.properties", 250)).build());
         new StatefulSetDecorator("kubernetes", shop).visit(list);
-        new ReadinessDecorator(shop).visit(list);
+        new ReadinessDecorator(shop, ReadinessEndpoints.of("/q/health/ready", shop.config())).visit(list);
         new FollowerDecorator(shop).visit(list);
         new InitJobDecorator(shop).visit(list);
         return list.buildItems();

@@ -44,6 +44,8 @@ class KubernetesTargetsTest {
             .withApplicationRoot(jar -> jar.addAsResource(new StringAsset("""
                     quarkus.kubernetes.deployment-target=kubernetes,openshift,minikube
                     quarkus.kubernetes.name=shop
+                    quarkus.management.enabled=true
+                    quarkus.smallrye-health.root-path=/checks
                     quarkus.openshift.name=shop
                     quarkus.kubernetes.deployment-kind=StatefulSet
                     quarkus.openshift.deployment-kind=StatefulSet
@@ -129,6 +131,10 @@ class KubernetesTargetsTest {
         // and only the other times of the probe are those of k8s/
         assertThat(container.getReadinessProbe().getPeriodSeconds()).isEqualTo(7);
         assertThat(container.getReadinessProbe().getTimeoutSeconds()).isEqualTo(2);
+
+        // and a restart waits for that probe
+        assertThat(container.getEnv()).contains(new EnvVar("QUARKUS_RAFT_CONFIG_RESTART_SUPERVISED", "true", null),
+                new EnvVar("QUARKUS_RAFT_CONFIG_RESTART_DRAIN_TIME", "19s", null));
     }
 
     @Test

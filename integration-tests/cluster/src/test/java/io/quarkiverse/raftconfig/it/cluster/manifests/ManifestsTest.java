@@ -131,6 +131,15 @@ class ManifestsTest {
     }
 
     @Test
+    void aPodLeavesItsServiceBeforeTheStoreRestartsIt() throws IOException {
+        Probe readiness = shop().getReadinessProbe();
+        long drain = Duration.parse("PT" + variable("QUARKUS_RAFT_CONFIG_RESTART_DRAIN_TIME").getValue()).toSeconds();
+
+        assertThat(variable("QUARKUS_RAFT_CONFIG_RESTART_SUPERVISED").getValue()).isEqualTo("true");
+        assertThat(drain).isGreaterThan((long) readiness.getPeriodSeconds() * readiness.getFailureThreshold());
+    }
+
+    @Test
     void eachProbeAsksItsOwnQuestion() throws IOException {
         assertThat(path(shop().getStartupProbe())).isEqualTo("/q/health/started");
         assertThat(path(shop().getReadinessProbe())).isEqualTo("/q/health/ready");
