@@ -9,7 +9,7 @@
     </parent>
     <artifactId>quarkus-raft-config-it-payments</artifactId>
     <name>Quarkus Raft Config - Integration Tests - Payments</name>
-    <description>A stateless service that follows the store, under three names. Only the profile "kubernetes" builds it</description>
+    <description>A stateless service that follows the store, under four names. Only the profile "kubernetes" builds it</description>
 
     <dependencies>
         <dependency>
@@ -92,6 +92,24 @@
                                 <quarkus.kubernetes.output-directory>target/archive/kubernetes</quarkus.kubernetes.output-directory>
                                 <quarkus.application.name>archive</quarkus.application.name>
                                 <quarkus.kubernetes.deployment-kind>StatefulSet</quarkus.kubernetes.deployment-kind>
+                            </properties>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <!-- Six followers. Their probes are quicker than the defaults, so they restart sooner. -->
+                        <id>kiosk</id>
+                        <goals>
+                            <goal>build</goal>
+                        </goals>
+                        <configuration>
+                            <properties>
+                                <quarkus.package.output-directory>kiosk/quarkus-app</quarkus.package.output-directory>
+                                <quarkus.kubernetes.output-directory>target/kiosk/kubernetes</quarkus.kubernetes.output-directory>
+                                <quarkus.application.name>kiosk</quarkus.application.name>
+                                <quarkus.kubernetes.replicas>6</quarkus.kubernetes.replicas>
+                                <quarkus.kubernetes.readiness-probe.period>2s</quarkus.kubernetes.readiness-probe.period>
+                                <quarkus.kubernetes.startup-probe.period>2s</quarkus.kubernetes.startup-probe.period>
+                                <quarkus.kubernetes.startup-probe.failure-threshold>150</quarkus.kubernetes.startup-probe.failure-threshold>
                             </properties>
                         </configuration>
                     </execution>

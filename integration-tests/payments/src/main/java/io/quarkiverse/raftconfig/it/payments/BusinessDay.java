@@ -5,6 +5,8 @@ import java.time.ZoneId;
 
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
@@ -12,6 +14,7 @@ import org.jboss.logging.Logger;
 import io.quarkus.runtime.StartupEvent;
 
 /** The service does not start with an unknown time zone. The check of a write can't know that, because the value is text. */
+@Path("/zone")
 @Singleton
 public class BusinessDay {
     private final String zone;
@@ -22,5 +25,10 @@ public class BusinessDay {
 
     void begin(@Observes StartupEvent started) {
         Logger.getLogger(BusinessDay.class).infof("The business day is %s", LocalDate.now(ZoneId.of(zone)));
+    }
+
+    @GET
+    public String zone() {
+        return zone;
     }
 }

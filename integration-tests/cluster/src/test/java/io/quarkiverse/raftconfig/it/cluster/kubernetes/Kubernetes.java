@@ -72,6 +72,13 @@ final class Kubernetes implements AutoCloseable {
         }
     }
 
+    /** The manifest that was generated in {@code target}, with an image of this Kubernetes. */
+    Path generated(Path target, String image) throws IOException {
+        return file("generated.yaml", Files.readString(target.resolve("kubernetes/kubernetes.yml"))
+                .replaceAll("image: .*/shop:.*", "image: " + image)
+                .replace("imagePullPolicy: Always", "imagePullPolicy: IfNotPresent"));
+    }
+
     /** As a drain does. Fails if a disruption budget forbids it. */
     void evict(String namespace, String pod) {
         Path eviction = file("eviction.json",

@@ -307,7 +307,7 @@ class KubernetesIT {
         // given the manifest of an application that has members of another environment in its properties
         Path ledger = Path.of(ThreeReplicas.required("cluster.ledger"));
         kubernetes.images("ledger", ledger.resolve("quarkus-app"));
-        Path manifest = generated(ledger, "ledger:1");
+        Path manifest = kubernetes.generated(ledger, "ledger:1");
         KubernetesShop deployed = new KubernetesShop(kubernetes, "ledger");
 
         // when it is deployed for the first time, then the Job uses the deployed values, and the pods start after it
@@ -332,7 +332,7 @@ class KubernetesIT {
         String namespace = "own-" + replicas;
         kubernetes.images(namespace, ledger.resolve("quarkus-app"));
         KubernetesShop own = new KubernetesShop(kubernetes, namespace);
-        own.apply(generated(ledger, namespace + ":1"));
+        own.apply(kubernetes.generated(ledger, namespace + ":1"));
         own.awaitMembers(replicas, 0);
         own.put("load.1", "kept");
 
@@ -404,13 +404,6 @@ class KubernetesIT {
         deployed.kubectl("delete", "nodes", "--selector=pool=" + namespace);
     }
 
-    /** The manifest that was generated in {@code target}, with an image of this Kubernetes. */
-    private static Path generated(Path target, String image) throws IOException {
-        return kubernetes.file("generated.yaml", Files.readString(target.resolve("kubernetes/kubernetes.yml"))
-                .replaceAll("image: .*/shop:.*", "image: " + image)
-                .replace("imagePullPolicy: Always", "imagePullPolicy: IfNotPresent"));
-    }
-
     /** At three in the morning, the schedule adds a backup of its own. */
     private static Path newestFile(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
@@ -421,7 +414,7 @@ class KubernetesIT {
     @Test
     void theGeneratedManifestWorksToo() throws IOException {
         // given the generated manifest, with the name of an image
-        Path generated = generated(ThreeReplicas.jar().resolveSibling(".."), "shop:1");
+        Path generated = kubernetes.generated(ThreeReplicas.jar().resolveSibling(".."), "shop:1");
         KubernetesShop deployed = new KubernetesShop(kubernetes, "generated");
         deployed.apply(generated);
 
@@ -445,7 +438,7 @@ class KubernetesIT {
         kubernetes.images("embedded", packaged);
         KubernetesShop deployed = new KubernetesShop(kubernetes, "embedded");
         deployed.addSecretsKeyAndAdminPassword();
-        deployed.apply(generated(packaged.resolveSibling(""), "embedded:1"));
+        deployed.apply(kubernetes.generated(packaged.resolveSibling(""), "embedded:1"));
         deployed.awaitMembers(3, 0);
         deployed.put("shop.discount-percent", "20");
 

@@ -43,6 +43,10 @@ final class KubernetesShop {
         logsIn = true;
     }
 
+    String adminPassword() {
+        return adminPassword;
+    }
+
     String kubectl(String... arguments) {
         List<String> all = new ArrayList<>(List.of("kubectl", "--namespace=" + namespace));
         all.addAll(Arrays.asList(arguments));

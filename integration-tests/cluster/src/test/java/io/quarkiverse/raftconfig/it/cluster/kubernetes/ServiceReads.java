@@ -14,13 +14,16 @@ import java.util.concurrent.TimeUnit;
 
 import org.awaitility.Awaitility;
 
-/** Customers ask a Service for the banner, ten times a second, each over a new connection. No request is repeated. */
+/**
+ * Customers ask a Service for the banner, by default ten times a second, each over a new connection. No request is repeated.
+ */
 final class ServiceReads implements AutoCloseable {
     static final String PATH = "/shop/config/banner";
-    private static final long INTERVAL_MILLIS = 100;
+    private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final int TIMEOUT_MILLIS = 10_000;
 
     private final Process client;
+    private final Duration interval;
     private final Map<String, Integer> answers = new ConcurrentHashMap<>();
 
     ServiceReads(Kubernetes kubernetes, String address) {
@@ -29,7 +32,12 @@ final class ServiceReads implements AutoCloseable {
 
     /** Asks for any line of text. Returns after the first answer. */
     ServiceReads(Kubernetes kubernetes, String address, String path) {
-        client = kubernetes.startJava(Client.class, address + path);
+        this(kubernetes, address, path, INTERVAL);
+    }
+
+    ServiceReads(Kubernetes kubernetes, String address, String path, Duration interval) {
+        this.interval = interval;
+        client = kubernetes.startJava(Client.class, address + path, String.valueOf(interval.toMillis()));
         Thread reader = new Thread(this::read, "answers");
         reader.setDaemon(true);
         reader.start();
@@ -53,7 +61,7 @@ final class ServiceReads implements AutoCloseable {
 
     /** Runs {@code event}, and returns when the requests of at least {@code duration} have ended since it began. */
     void during(Duration duration, Runnable event) {
-        long end = count() + duration.toMillis() / INTERVAL_MILLIS;
+        long end = count() + duration.dividedBy(interval);
         event.run();
         Awaitility.await().atMost(duration.multipliedBy(2)).until(() -> count() >= end);
     }
@@ -73,10 +81,10 @@ final class ServiceReads implements AutoCloseable {
         private Client() {
         }
 
-        /** @param arguments the address of the Service, with the path */
+        /** @param arguments the address of the Service with the path, and the interval in milliseconds */
         public static void main(String[] arguments) {
             var unused = Executors.newSingleThreadScheduledExecutor().scheduleAtFixedRate(
-                    () -> System.out.println(banner(arguments[0])), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+                    () -> System.out.println(banner(arguments[0])), 0, Long.parseLong(arguments[1]), TimeUnit.MILLISECONDS);
         }
 
         private static String banner(String address) {
