@@ -29,6 +29,7 @@ import { Frame } from './navigation/frame.js';
 import { FlagsPage } from './properties/flags-page.js';
 import { PropertiesPage } from './properties/properties-page.js';
 import { secrecy } from './properties/secret-field.js';
+import { RestartDialog } from './restarts/restart-dialog.js';
 import { badge, banner, paint } from './session/environment.js';
 import { loginPage } from './session/login-page.js';
 import { Session } from './session/session.js';
@@ -46,6 +47,7 @@ const TOAST_MILLIS = 10_000;
  *     model         what the page knows of names, properties and applications
  *     navigation    addresses, and whose properties the pages show
  *     changes       the way of a change: draft, review, trial, plan, proposal
+ *     restarts      the button and the dialog that restart the instances of an application
  *     language      the texts in English and German, also for what the server rejects
  *     widgets       small templates that several pages use
  *
@@ -64,6 +66,7 @@ export class App {
     proposals = new Proposals(this);
     deployed = new DeployedValues(this);
     review = new ReviewDialog(this);
+    restart = new RestartDialog(this);
     rollbacks = new Rollbacks(this);
     history = new HistoryPage(this);
     setup = new SetupPage(this);
@@ -113,9 +116,8 @@ export class App {
         const { pathname } = location;
         const isNew = () => location.hash !== this.#hash && location.pathname === pathname;
         addEventListener('popstate', () => isNew() && this.#navigated(), { signal });
-        addEventListener('beforeunload', (event) => this.drafts.all.size > 0 && !this.session.login && event.preventDefault(), {
-            signal,
-        });
+        const isBusy = () => this.restart.isRunning || (this.drafts.all.size > 0 && !this.session.login);
+        addEventListener('beforeunload', (event) => isBusy() && event.preventDefault(), { signal });
         addEventListener('resize', () => this.update(), { signal });
         addEventListener('dragover', (event) => event.preventDefault(), { signal });
         addEventListener('drop', (event) => this.#dropped(event), { signal });
@@ -126,6 +128,7 @@ export class App {
 
     stop() {
         this.#stop.abort();
+        this.restart.close();
     }
 
     /**
@@ -417,7 +420,7 @@ export class App {
                             : nothing}
                     </p>
                 </div>
-                ${this.#footer()} ${this.review.render()} ${this.#unchecked.render()}
+                ${this.#footer()} ${this.review.render()} ${this.restart.render()} ${this.#unchecked.render()}
             </div>`;
     }
 

@@ -3,6 +3,7 @@ import { t } from '../language/texts.js';
 import { winner } from '../model/applications.js';
 import { address, addressOf } from '../navigation/address.js';
 import { Part } from '../part.js';
+import { restartButton } from '../restarts/restart-button.js';
 import { planList } from '../widgets/change-list.js';
 import { visible } from '../widgets/hidden-characters.js';
 import { links, some } from '../widgets/labels.js';
@@ -124,7 +125,7 @@ export class OverviewPage extends Part {
                     (text) => html`<p class="conflict"><b translate="no">${visible(application)}</b>: ${visible(text)}</p>`,
                 ),
             )}
-            ${restarts.map(({ application, build }) => restart(application, build, properties))}
+            ${restarts.map(({ application, build }) => restart(this.app, application, build))}
             ${proposals.section(proposals.shown)}
             ${plans.length
                 ? html`<h3>${t('planned')}</h3>
@@ -151,19 +152,19 @@ export class OverviewPage extends Part {
 /**
  * Which instances need a restart, and for which properties.
  *
+ * @param {import('../app.js').App} app
  * @param {string} application
  * @param {import('../model/applications.js').Build} build
- * @param {import('../model/properties.js').Properties} properties
  */
-function restart(application, build, properties) {
+function restart(app, application, build) {
     const { instances: count, nodes, names } = build.restartPending;
-    const stored = names.map((name) => winner(build, name, properties));
+    const stored = names.map((name) => winner(build, name, app.properties));
     return html`<section class="conflict restart">
         <p>
             <b translate="no">${visible(application)}</b>:
             ${visible(t('needRestart', { count, n: build.instances, nodes: some(nodes, count) }))} ${links(stored, application)}
         </p>
-        ${build.failed.length ? html`<p><b>${t('repairFirst')}</b></p>` : nothing}
+        ${build.failed.length ? html`<p><b>${t('repairFirst')}</b></p>` : nothing} ${restartButton(app, application)}
     </section>`;
 }
 

@@ -2,6 +2,7 @@ import { html, nothing } from '../lit/lit-html.js';
 import { ref } from '../lit/directives/ref.js';
 import { t } from '../language/texts.js';
 import { Part } from '../part.js';
+import { showModal } from '../widgets/forms.js';
 import { visible } from '../widgets/hidden-characters.js';
 import { some } from '../widgets/labels.js';
 
@@ -34,7 +35,7 @@ export class UncheckedDialog extends Part {
             return nothing;
         }
         return html`<dialog
-            ${ref(show)}
+            ${ref(showModal)}
             role="alertdialog"
             aria-labelledby="unchecked-title"
             @close=${(/** @type {any} */ event) => this.#closed(event.target.returnValue)}
@@ -50,9 +51,4 @@ export class UncheckedDialog extends Part {
             </form>
         </dialog>`;
     }
-}
-
-/** @param {Element | undefined} dialog which is not in the page yet */
-function show(dialog) {
-    queueMicrotask(() => dialog instanceof HTMLDialogElement && dialog.isConnected && dialog.showModal());
 }

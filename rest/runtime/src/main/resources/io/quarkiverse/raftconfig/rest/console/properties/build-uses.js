@@ -3,6 +3,7 @@ import { t } from '../language/texts.js';
 import { candidates } from '../model/applications.js';
 import { profiled } from '../model/names.js';
 import { STORE } from '../model/properties.js';
+import { restartButton } from '../restarts/restart-button.js';
 import { visible } from '../widgets/hidden-characters.js';
 import { value } from '../widgets/labels.js';
 import { entryList } from './map-entries.js';
@@ -47,6 +48,8 @@ export function readBuildUses(api, { name, builds }, plain) {
  * @param {import('../app.js').App} app
  */
 export function buildUses({ name, builds }, uses, plain, app) {
+    const isWaiting =
+        builds.some(({ restartPending }) => restartPending.names.includes(plain)) || uses.some((use) => use.property?.keptBy);
     return html`<div class="applied" role="status">
         ${builds.map((build) => {
             const use = uses.find(({ id }) => id === build.id);
@@ -58,6 +61,7 @@ export function buildUses({ name, builds }, uses, plain, app) {
                     ? html`<p class="pending">${t('keptUntilRestart')}</p>`
                     : nothing}`;
         })}
+        ${isWaiting ? restartButton(app, name) : nothing}
     </div>`;
 }
 

@@ -2,6 +2,7 @@ import { html, nothing } from '../lit/lit-html.js';
 import { t } from '../language/texts.js';
 import { indexed, profiled } from '../model/names.js';
 import { formInUse, STORE, usedElements } from '../model/properties.js';
+import { restartButton } from '../restarts/restart-button.js';
 import { value } from '../widgets/labels.js';
 import { entryList } from './map-entries.js';
 
@@ -116,12 +117,16 @@ function oldOf({ restartPending, followers }, name) {
  * How many instances need a restart for the value that applies; nothing if none does.
  *
  * @param {Use[]} uses
+ * @param {import('../app.js').App} app
  */
-function pending(uses) {
+function pending(uses, app) {
     const known = uses.flatMap((use) => use.old ?? []);
     const old = known.reduce((sum, it) => sum + Math.min(1, it.places.length) + it.followers, 0);
     const all = known.reduce((sum, it) => sum + it.instances, 0);
-    return old === 0 ? nothing : html`<p class="pending">${t('restartPending', { n: old, all })}</p>`;
+    return old === 0
+        ? nothing
+        : html`<p class="pending">${t('restartPending', { n: old, all })}</p>
+              ${restartButton(app, app.choice.here)}`;
 }
 
 /** @param {any} property as a node sees it */
@@ -195,7 +200,7 @@ export function applied(uses, shown, app) {
             : html`<ul>
                   ${all.map((use) => html`<li><b>${t('uses', { what: use.node })}</b> ${what(use)}</li>`)}
               </ul>`}
-        ${pending(all)}
+        ${pending(all, app)}
     </div>`;
 }
 

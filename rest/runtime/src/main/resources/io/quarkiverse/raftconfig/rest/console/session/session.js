@@ -155,6 +155,7 @@ export class Session extends Part {
             this.caller = caller;
             this.#live.forget();
             this.app.review.close();
+            this.app.restart.close();
             this.app.properties.clear();
             this.app.applications.all = [];
             this.app.applications.gone = [];

@@ -52,3 +52,8 @@ export function afterPause(task, millis) {
         timer = setTimeout(() => task(text), millis);
     };
 }
+
+/** @param {Element | undefined} dialog which is not in the page yet */
+export function showModal(dialog) {
+    queueMicrotask(() => dialog instanceof HTMLDialogElement && dialog.isConnected && dialog.showModal());
+}
