@@ -31,12 +31,17 @@ final class Nodes implements AutoCloseable {
     Nodes() {
         cluster = Cluster.of(Path.of(System.getProperty("console.app")), Path.of(System.getProperty("console.directory")),
                 JVM, 3);
+        cluster.replicas().forEach(Supervisor::announce);
         cluster.start();
     }
 
     /** Starts those that a test has killed. */
     void restart() {
         cluster.start();
+    }
+
+    List<Replica> all() {
+        return cluster.replicas();
     }
 
     Replica any() {

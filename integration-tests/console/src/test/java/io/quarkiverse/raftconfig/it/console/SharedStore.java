@@ -26,13 +26,13 @@ import io.quarkiverse.raftconfig.it.cluster.Reply;
 
 /**
  * The ready-made store for one test class, with approvals. Alice is an administrator, Bob writes, Maria also approves, and Olga
- * has only the properties of {@code orders}. Tina owns that application, by the pattern of roles.
+ * has only the properties of {@code orders}. Tina owns that application, by the pattern of roles. Rita only reads.
  */
 final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
     private static final String SETTING = "quarkus.raft-config.";
     private static final String KEY = "only-for-the-tests-of-the-console-0123456789";
     private static final Map<String, String> ROLES = Map.of("alice", "raft-config-admin", "bob", "raft-config-write",
-            "maria", "raft-config-write,managers", "olga", "orders", "tina", "team-orders");
+            "maria", "raft-config-write,managers", "olga", "orders", "tina", "team-orders", "rita", "raft-config-read");
 
     private final Path directory = Path.of(System.getProperty("console.directory")).resolveSibling("store");
     private final int size;
