@@ -94,7 +94,8 @@ public final class RestartReport {
         Stream<String> lines = switch (result.text("state")) {
             case "failed" -> Stream.of("The " + subject + " has stopped, because a start has failed.",
                     result.has("failedStart") ? "" : detail);
-            case "timed-out" -> Stream.of("The " + subject + " has timed out.", detail, "When all instances are ready again, run: " + restart);
+            case "timed-out" ->
+                Stream.of("The " + subject + " has timed out.", detail, "When all instances are ready again, run: " + restart);
             case "needs-downtime" -> Stream.of(detail, "To restart it anyway: " + restart + " --accept downtime");
             case "unknown" -> Stream.of("The result of the " + subject + " is not known.", detail,
                     "To find out, and to go on: " + restart);

@@ -129,7 +129,8 @@ public record RestartGroup(String application, long revision, Members members, L
         List<Instance> others = othersLike(instance);
         boolean needsSubstitute = instance.isAtLeast(Health.READY) && !others.isEmpty();
         boolean hasSubstitute = others.stream().anyMatch(it -> it.serves() && it.isAtLeast(Health.ESTABLISHED));
-        return needsSubstitute && !hasSubstitute ? "no instance other than " + instance.node() + " has been ready for long enough"
+        return needsSubstitute && !hasSubstitute
+                ? "no instance other than " + instance.node() + " has been ready for long enough"
                 : null;
     }
 

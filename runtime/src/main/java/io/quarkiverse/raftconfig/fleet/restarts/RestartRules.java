@@ -240,7 +240,7 @@ public final class RestartRules {
     private @Nullable String whyLeftOut(Instance instance) {
         if (RestartGroup.isEarlier(instance)) {
             return "an earlier version of the extension can't restart itself. Update it, and set "
- + "quarkus.raft-config.restart.supervised";
+                    + "quarkus.raft-config.restart.supervised";
         } else if (instance.support() == Support.PINNED) {
             return "quarkus.raft-config.startup.values keeps the old values. Remove that setting";
         }

@@ -68,8 +68,10 @@ import io.smallrye.config.SmallRyeConfigBuilder;
  *   stop                 the last bean is gone, or a step has failed
  * </pre>
  *
- * {@code RaftConfigSourceFactory} calls the first two steps, {@code RaftConfigRecorder} the next three, and {@code ConfigEvents}
- * the last. Each part gets what it uses in its constructor, and does not know this class. Later steps and the beans of the extension find
+ * {@code RaftConfigSourceFactory} calls the first two steps, {@code RaftConfigRecorder} the next three, and
+ * {@code ConfigEvents}
+ * the last. Each part gets what it uses in its constructor, and does not know this class. Later steps and the beans of the
+ * extension find
  * the parts in the three records.
  */
 public final class StartSequence {

@@ -127,7 +127,8 @@ class RestartRulesTest {
     void aSecondRunDoesNotCallAnInstanceDoneThatIsNotReadyWithTheValues() {
         instances.add(instance("a", false, Support.SUPERVISED, Health.NOT_READY, 4, Stage.STAYING));
 
-        assertThat(step()).returns(State.RUNNING, RestartStep::state).extracting(RestartStep::detail).asString().contains("not ready: a");
+        assertThat(step()).returns(State.RUNNING, RestartStep::state).extracting(RestartStep::detail).asString()
+                .contains("not ready: a");
     }
 
     @Test

@@ -1,8 +1,5 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
-import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
-import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
-import java.util.stream.Stream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -12,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import jakarta.ws.rs.core.Response.ResponseBuilder;
 
@@ -25,6 +23,8 @@ import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.fleet.MemberFleet;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.FailedStarts;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
+import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.restarts.ExitOrder;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance;
