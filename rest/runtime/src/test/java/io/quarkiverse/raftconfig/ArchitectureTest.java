@@ -89,8 +89,9 @@ class ArchitectureTest {
         arrows.put(".properties.name", List.of());
         arrows.put(".fleet.checks.model", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"),
                 ours("properties.state")));
+        arrows.put(".fleet.restarts", List.of(ours("raft.codec"), ours("fleet.checks.model")));
         List<String> followers = and(List.of(ROOT), "properties.name", "raft", "raft.codec", "properties.state",
-                "fleet.checks.model");
+                "fleet.checks.model", "fleet.restarts");
         arrows.put(".fleet.followers", followers);
         arrows.put(".fleet.followers.serving", and(followers, "fleet.followers"));
         arrows.put(".fleet.followers.following", and(followers, "fleet.followers", "fleet.followers.serving"));
@@ -102,17 +103,21 @@ class ArchitectureTest {
         arrows.put(".cluster.node.snapshot", and(node, "cluster.node.host"));
         arrows.put(".cluster.node.membership", and(node, "cluster.node.host"));
         arrows.put(".cluster.node.request", and(node, "cluster.node.host", "cluster.node.membership"));
-        arrows.put(".fleet.checks", and(node, "properties.name", "fleet.followers", "fleet.trials", "fleet.checks.model"));
+        arrows.put(".fleet.checks",
+                and(node, "properties.name", "fleet.followers", "fleet.trials", "fleet.checks.model", "fleet.restarts"));
+        arrows.put(".fleet.restarts.host",
+                and(List.of(), "raft", "fleet.followers", "fleet.checks", "fleet.checks.model", "fleet.restarts"));
         arrows.put(".fleet.trials.host", and(node, "properties.name", "fleet.followers", "fleet.trials", "fleet.checks",
                 "fleet.checks.model"));
         arrows.put(".fleet.followers.host",
                 and(node, "cluster.node", "cluster.node.host", "fleet.trials.host", "fleet.followers", "raft.codec",
                         "fleet.followers.serving", "fleet.followers.following", "fleet.followers.ports", "fleet",
-                        "fleet.checks", "fleet.checks.model"));
+                        "fleet.checks", "fleet.checks.model", "fleet.restarts", "fleet.restarts.host"));
         arrows.put(".cluster.node",
                 and(node, "cluster.node.host", "cluster.node.snapshot", "cluster.node.membership", "cluster.node.request"));
         arrows.put(".fleet",
-                and(node, "cluster.node", "fleet.trials.host", "fleet.followers", "fleet.checks", "fleet.checks.model"));
+                and(node, "cluster.node", "fleet.trials.host", "fleet.followers", "fleet.checks", "fleet.checks.model",
+                        "fleet.restarts.host"));
         List<String> disk = and(List.of("org.jboss.logging.."), "raft", "raft.codec", "cluster.ports");
         arrows.put(".cluster.disk", disk);
         arrows.put(".cluster.disk.mapdb", with(and(disk, "cluster.disk"), "org.mapdb..", "kotlin.."));
@@ -171,7 +176,7 @@ class ArchitectureTest {
                 and(List.of(ROOT, "io.quarkus.arc", "jakarta.enterprise.."), "properties.name", "properties.state",
                         "properties.secrets",
                         "cluster.ports", "fleet.followers", "fleet.trials", "fleet.checks", "fleet.checks.model",
-                        "cluster.node",
+                        "cluster.node", "fleet.restarts",
                         "writes.rules",
                         "runtime.source", "runtime.schema", "runtime.usage"));
         arrows.put(".runtime.extensions",
@@ -222,7 +227,8 @@ class ArchitectureTest {
                 "properties.secrets");
         arrows.put(".rest.properties", properties);
         arrows.put(".rest.imports", and(properties, "rest.properties", "rest.files"));
-        arrows.put(".rest.applications", and(properties, "rest.properties", "rest.cluster"));
+        arrows.put(".rest.applications",
+                and(properties, "rest.properties", "rest.cluster", "fleet.restarts", "fleet.restarts.host"));
         arrows.put(".rest.webhooks", with(and(properties, "rest.properties", "rest.cluster", "writes.call"),
                 "javax.crypto..", "javax.net.ssl"));
         arrows.put(".rest",
@@ -348,6 +354,7 @@ class ArchitectureTest {
         pure(ours("fleet.followers.following")).check(MAIN);
         pure(ours("fleet.checks.model")).check(MAIN);
         pure(ours("fleet.trials")).check(MAIN);
+        pure(ours("fleet.restarts")).check(MAIN);
     }
 
     /** All nodes must compute the same state, whatever their settings are. */

@@ -29,7 +29,7 @@ import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrameCodec;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
-import io.quarkiverse.raftconfig.fleet.restarts.RollCalls;
+import io.quarkiverse.raftconfig.fleet.restarts.host.RollCalls;
 import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
 import io.quarkiverse.raftconfig.fleet.trials.host.DownstreamNodes;
 import io.quarkiverse.raftconfig.fleet.trials.host.PastTrials;

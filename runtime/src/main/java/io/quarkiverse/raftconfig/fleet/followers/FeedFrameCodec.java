@@ -95,7 +95,9 @@ public final class FeedFrameCodec {
                     }
                 }
             }, (in, version) -> new FeedRequest.Check(ApplicationCodec.build(in), in.bytes(), checkRequest(in, version)))
-            .add(5, FeedRequest.RollCall.class, RestartCodec::write, RestartCodec::rollCall);
+            .add(5, FeedRequest.RollCall.class,
+                    (out, it) -> out.string(it.application()).i64(it.revision()).all(it.orders(), RestartCodec::write),
+                    in -> new FeedRequest.RollCall(in.string(), in.natural(), in.all(17, RestartCodec::order)));
 
     private static final Variants<FeedResponse, Integer> REPLIES = new Variants<FeedResponse, Integer>()
             .add(1, FeedResponse.Written.class,
@@ -112,7 +114,8 @@ public final class FeedFrameCodec {
                             version < EXTENDED ? List.of() : in.all(20, ApplicationCodec::staleReader)))
             .add(4, FeedResponse.Failed.class, FeedFrameCodec::write, FeedFrameCodec::failed)
             .add(5, FeedResponse.Checked.class, FeedFrameCodec::write, FeedFrameCodec::checked)
-            .add(6, FeedResponse.Present.class, RestartCodec::write, RestartCodec::present);
+            .add(6, FeedResponse.Present.class, (out, it) -> out.all(it.instances(), RestartCodec::write),
+                    in -> new FeedResponse.Present(in.all(44, RestartCodec::instance)));
 
     private static final Variants<FeedFrame, Integer> FRAMES = new Variants<FeedFrame, Integer>()
             .add(1, FeedFrame.Follow.class, (out, it) -> {

@@ -1,10 +1,14 @@
 package io.quarkiverse.raftconfig.fleet.restarts;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
-import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
+import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
 
 /**
  * What one instance of an application has answered to a roll call.
@@ -18,6 +22,9 @@ public record Instance(long process, String node, ApplicationBuild build, boolea
         long startRevision, List<String> oldValues, Departure.Stage stage, long claim) {
 
     public static final int NAMES_MAX = 100;
+
+    /** As many as a store has followers. */
+    private static final int ABSENT_MAX = 10_000;
 
     /** Whether the store can restart an instance. The order is part of the format. */
     public enum Support {
@@ -53,10 +60,18 @@ public record Instance(long process, String node, ApplicationBuild build, boolea
     }
 
     /** Stands for the instances of {@code application} in {@code census}. */
-    public static List<Instance> absent(FeedFrame.Census census, String application, Support reason) {
-        return census.builds().entrySet().stream().filter(it -> it.getKey().application().equals(application))
+    public static List<Instance> absent(Map<ApplicationBuild, BuildInstances> census, String application, Support reason) {
+        return census.entrySet().stream().filter(it -> it.getKey().application().equals(application))
                 .flatMap(it -> Stream.generate(() -> absent("", it.getKey(), false, reason))
-                        .limit(Math.min(it.getValue().count(), RollCalls.INSTANCES_MAX)))
+                        .limit(Math.min(it.getValue().count(), ABSENT_MAX)))
+                .toList();
+    }
+
+    /** A follower that moves may answer through two nodes. The answer that counts is the one in which it is leaving. */
+    public static List<Instance> withoutDuplicates(List<Instance> answers) {
+        Set<Long> seen = new TreeSet<>();
+        return answers.stream().sorted(Comparator.comparing(it -> !it.isLeaving()))
+                .filter(it -> it.process() == 0 || seen.add(it.process())).sorted(Comparator.comparing(Instance::node))
                 .toList();
     }
 

@@ -6,8 +6,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec;
-import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
-import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
@@ -20,28 +18,25 @@ public final class RestartCodec {
     private RestartCodec() {
     }
 
-    public static void write(ByteWriter out, FeedRequest.RollCall call) {
-        out.string(call.application()).i64(call.revision())
-                .all(call.orders(), (to, it) -> to.i64(it.process()).i64(it.claim()).u8(it.kind().ordinal()));
+    public static void write(ByteWriter out, ExitOrder order) {
+        out.i64(order.process()).i64(order.claim()).u8(order.kind().ordinal());
     }
 
-    public static FeedRequest.RollCall rollCall(ByteReader in) {
-        return new FeedRequest.RollCall(in.string(), in.natural(),
-                in.all(17, from -> new ExitOrder(from.i64(), from.natural(), constant(ExitOrder.Kind.values(), from))));
+    public static ExitOrder order(ByteReader in) {
+        return new ExitOrder(in.i64(), in.natural(), constant(ExitOrder.Kind.values(), in));
     }
 
-    public static void write(ByteWriter out, FeedResponse.Present present) {
-        out.all(present.instances(),
-                (to, it) -> to.i64(it.process()).string(it.node()).field(it.build(), ApplicationCodec::write)
-                        .flag(it.isMember()).u8(it.support().ordinal()).u8(it.health().ordinal()).i64(it.startRevision())
-                        .all(it.oldValues(), ByteWriter::string).u8(it.stage().ordinal()).i64(it.claim()));
+    public static void write(ByteWriter out, Instance instance) {
+        out.i64(instance.process()).string(instance.node()).field(instance.build(), ApplicationCodec::write)
+                .flag(instance.isMember()).u8(instance.support().ordinal()).u8(instance.health().ordinal())
+                .i64(instance.startRevision()).all(instance.oldValues(), ByteWriter::string).u8(instance.stage().ordinal())
+                .i64(instance.claim());
     }
 
-    public static FeedResponse.Present present(ByteReader in) {
-        return new FeedResponse.Present(in.all(44,
-                from -> new Instance(from.i64(), ApplicationCodec.text(from), ApplicationCodec.build(from), from.flag(),
-                        constant(Instance.Support.values(), from), constant(Instance.Health.values(), from), from.natural(),
-                        from.all(4, ApplicationCodec::text), constant(Departure.Stage.values(), from), from.natural())));
+    public static Instance instance(ByteReader in) {
+        return new Instance(in.i64(), ApplicationCodec.text(in), ApplicationCodec.build(in), in.flag(),
+                constant(Instance.Support.values(), in), constant(Instance.Health.values(), in), in.natural(),
+                in.all(4, ApplicationCodec::text), constant(Departure.Stage.values(), in), in.natural());
     }
 
     private static <E> E constant(E[] all, ByteReader in) {

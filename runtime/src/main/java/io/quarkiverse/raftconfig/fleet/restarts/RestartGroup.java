@@ -3,16 +3,13 @@ package io.quarkiverse.raftconfig.fleet.restarts;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Health;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
-import io.quarkiverse.raftconfig.raft.ReplicaId;
 
 /**
  * The answers to one roll call, and what they allow: no exit takes the majority, or the last ready instance.
@@ -31,18 +28,6 @@ public record RestartGroup(String application, long revision, Members members, L
      * @param isSteady whether all voters are connected, and no change of the membership is in progress
      */
     public record Members(String self, SortedSet<String> all, SortedSet<String> voters, boolean isSteady) {
-
-        public static Members of(MemberStatus status) {
-            SortedSet<String> all = new TreeSet<>();
-            SortedSet<String> voters = new TreeSet<>();
-            for (ReplicaId replica : status.membership().replicas()) {
-                all.add(replica.node().value());
-                if (status.membership().isVoter(replica)) {
-                    voters.add(replica.node().value());
-                }
-            }
-            return new Members(status.nodeName(), all, voters, !status.changing() && status.missingVoters().isEmpty());
-        }
     }
 
     /** The instances of the application. */

@@ -1,6 +1,7 @@
 /**
  * Restarts the instances of an application that keep old values (docs/design/restarts.md). Start reading at
- * {@link RestartRules}, which decides one step from the answers of all instances. {@link RollCalls} gets these answers, and
+ * {@link RestartRules}, which decides one step from the answers of all instances. {@code host.RollCalls} gets these answers,
+ * and
  * {@link Departure} is the side of an instance. Nothing is stored: the caller keeps the {@link RestartProgress}.
  */
 @NullMarked

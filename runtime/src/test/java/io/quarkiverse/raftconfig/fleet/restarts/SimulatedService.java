@@ -218,7 +218,7 @@ final class SimulatedService {
                 after(random.nextInt(30_000), () -> orders.forEach(order -> obey(slot, order, decidedAt)));
             }
         }
-        after(slowest, () -> result.accept(RollCalls.withoutDuplicates(answers)));
+        after(slowest, () -> result.accept(Instance.withoutDuplicates(answers)));
     }
 
     private void obey(Slot slot, ExitOrder order, long decidedAt) {

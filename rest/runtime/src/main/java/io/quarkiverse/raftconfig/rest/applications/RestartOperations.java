@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -36,6 +38,7 @@ import io.quarkiverse.raftconfig.fleet.restarts.RestartStep;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
@@ -135,10 +138,22 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
         if (revision > status.revision()) {
             throw Problem.invalid("revision", "must not be later than the revision of the store, " + status.revision());
         }
-        RestartGroup.Members members = RestartGroup.Members.of(status);
+        RestartGroup.Members members = membersOf(status);
         return call(request, revision, members, List.of()).thenComposeAsync(
                 answers -> decide(request, new RestartGroup(request.application, revision, members, answers), workers),
                 workers);
+    }
+
+    private static RestartGroup.Members membersOf(MemberStatus status) {
+        SortedSet<String> all = new TreeSet<>();
+        SortedSet<String> voters = new TreeSet<>();
+        for (ReplicaId replica : status.membership().replicas()) {
+            all.add(replica.node().value());
+            if (status.membership().isVoter(replica)) {
+                voters.add(replica.node().value());
+            }
+        }
+        return new RestartGroup.Members(status.nodeName(), all, voters, !status.changing() && status.missingVoters().isEmpty());
     }
 
     private CompletionStage<ObjectNode> decide(Request request, RestartGroup group, Executor workers) {

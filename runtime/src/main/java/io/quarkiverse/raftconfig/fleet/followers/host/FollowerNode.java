@@ -51,7 +51,7 @@ import io.quarkiverse.raftconfig.fleet.followers.ports.FeedLink;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FeedTransport;
 import io.quarkiverse.raftconfig.fleet.followers.ports.FollowerStatus;
 import io.quarkiverse.raftconfig.fleet.followers.serving.FeedProtocol;
-import io.quarkiverse.raftconfig.fleet.restarts.RollCalls;
+import io.quarkiverse.raftconfig.fleet.restarts.host.RollCalls;
 import io.quarkiverse.raftconfig.fleet.trials.host.PastTrials;
 import io.quarkiverse.raftconfig.fleet.trials.host.TrialParticipantHost;
 import io.quarkiverse.raftconfig.properties.command.Command;

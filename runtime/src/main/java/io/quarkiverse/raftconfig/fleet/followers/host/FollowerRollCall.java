@@ -30,9 +30,9 @@ final class FollowerRollCall {
         this.result = result;
         feedProtocol.census().instancesByLink(call.application()).forEach((link, census) -> {
             if (feedProtocol.ask(link, id, timeoutMillis, call)) {
-                open.put(link, Instance.absent(census, call.application(), Instance.Support.SILENT));
+                open.put(link, Instance.absent(census.builds(), call.application(), Instance.Support.SILENT));
             } else {
-                answers.addAll(Instance.absent(census, call.application(), Instance.Support.EARLIER_VERSION));
+                answers.addAll(Instance.absent(census.builds(), call.application(), Instance.Support.EARLIER_VERSION));
             }
         });
         completeIfAllAnswered();

@@ -1,7 +1,5 @@
-package io.quarkiverse.raftconfig.fleet.restarts;
+package io.quarkiverse.raftconfig.fleet.restarts.host;
 
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -19,15 +17,13 @@ import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
 import io.quarkiverse.raftconfig.raft.NodeId;
 
 /** Asks all instances of an application, on members and followers, and passes orders to them. Thread-safe. */
 public record RollCalls(MemberMessenger messenger, RunningApplications applications,
         Supplier<@Nullable QueryableApplication> own, Supplier<ConnectedFollowers> followers, String self) {
-
-    /** As many as a store has followers. */
-    static final int INSTANCES_MAX = 10_000;
 
     /** Never fails. */
     public CompletionStage<List<Instance>> ofAll(FeedRequest.RollCall call, Set<String> members, long timeoutMillis) {
@@ -37,7 +33,7 @@ public record RollCalls(MemberMessenger messenger, RunningApplications applicati
                 all = all.thenCombine(ofMember(new NodeId(member), call, timeoutMillis), RollCalls::joined);
             }
         }
-        return all.thenApply(RollCalls::withoutDuplicates);
+        return all.thenApply(Instance::withoutDuplicates);
     }
 
     /** A member answers for itself whatever its application is, because the restart of another member depends on it. */
@@ -74,7 +70,7 @@ public record RollCalls(MemberMessenger messenger, RunningApplications applicati
 
     private static List<Instance> earlier(NodeId member, FeedFrame.Census census, FeedRequest.RollCall call) {
         return joined(List.of(Instance.absent(member.value(), ApplicationBuild.UNKNOWN, true, Support.EARLIER_VERSION)),
-                Instance.absent(census, call.application(), Support.EARLIER_VERSION));
+                Instance.absent(census.builds(), call.application(), Support.EARLIER_VERSION));
     }
 
     private CompletionStage<List<Instance>> ask(NodeId member, FeedRequest.RollCall call, long timeoutMillis) {
@@ -82,14 +78,6 @@ public record RollCalls(MemberMessenger messenger, RunningApplications applicati
                 .thenApply(responses -> !responses.isEmpty() && responses.get(0) instanceof FeedResponse.Present present
                         ? present.instances()
                         : List.of());
-    }
-
-    /** A follower that moves may answer through two nodes. The answer that counts is the one in which it is leaving. */
-    static List<Instance> withoutDuplicates(List<Instance> answers) {
-        Set<Long> seen = new HashSet<>();
-        return answers.stream().sorted(Comparator.comparing(it -> !it.isLeaving()))
-                .filter(it -> it.process() == 0 || seen.add(it.process())).sorted(Comparator.comparing(Instance::node))
-                .toList();
     }
 
     private static List<Instance> joined(List<Instance> one, List<Instance> other) {
