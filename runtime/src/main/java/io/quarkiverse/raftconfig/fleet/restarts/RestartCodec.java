@@ -14,33 +14,39 @@ import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 public final class RestartCodec {
 
     private static final int PROGRESS_VERSION = 1;
+    /** The place of a constant in its list is its byte. */
+    private static final List<ExitOrder.Kind> KINDS = List.of(ExitOrder.Kind.CLAIM, ExitOrder.Kind.DRAIN, ExitOrder.Kind.EXIT,
+            ExitOrder.Kind.STAY);
+    private static final List<Instance.Support> SUPPORTS = List.of(Instance.Support.SUPERVISED, Instance.Support.UNSUPERVISED,
+            Instance.Support.PINNED, Instance.Support.EARLIER_VERSION, Instance.Support.SILENT);
+    private static final List<Instance.Health> HEALTHS = List.of(Instance.Health.UNKNOWN, Instance.Health.NOT_READY,
+            Instance.Health.READY, Instance.Health.ESTABLISHED);
+    private static final List<Departure.Stage> STAGES = List.of(Departure.Stage.STAYING, Departure.Stage.CLAIMED,
+            Departure.Stage.DRAINING, Departure.Stage.DRAINED, Departure.Stage.EXITING);
 
     private RestartCodec() {
     }
 
     public static void write(ByteWriter out, ExitOrder order) {
-        out.i64(order.process()).i64(order.claim()).u8(order.kind().ordinal());
+        out.i64(order.process()).i64(order.claim()).u8(KINDS.indexOf(order.kind()));
     }
 
     public static ExitOrder order(ByteReader in) {
-        return new ExitOrder(in.i64(), in.natural(), constant(ExitOrder.Kind.values(), in));
+        return new ExitOrder(in.i64(), in.natural(), ApplicationCodec.constant(KINDS, in));
     }
 
     public static void write(ByteWriter out, Instance instance) {
         out.i64(instance.process()).string(instance.node()).field(instance.build(), ApplicationCodec::write)
-                .flag(instance.isMember()).u8(instance.support().ordinal()).u8(instance.health().ordinal())
-                .i64(instance.startRevision()).all(instance.oldValues(), ByteWriter::string).u8(instance.stage().ordinal())
+                .flag(instance.isMember()).u8(SUPPORTS.indexOf(instance.support())).u8(HEALTHS.indexOf(instance.health()))
+                .i64(instance.startRevision()).all(instance.oldValues(), ByteWriter::string)
+                .u8(STAGES.indexOf(instance.stage()))
                 .i64(instance.claim());
     }
 
     public static Instance instance(ByteReader in) {
         return new Instance(in.i64(), ApplicationCodec.text(in), ApplicationCodec.build(in), in.flag(),
-                constant(Instance.Support.values(), in), constant(Instance.Health.values(), in), in.natural(),
-                in.all(4, ApplicationCodec::text), constant(Departure.Stage.values(), in), in.natural());
-    }
-
-    private static <E> E constant(E[] all, ByteReader in) {
-        return ApplicationCodec.constant(List.of(all), in);
+                ApplicationCodec.constant(SUPPORTS, in), ApplicationCodec.constant(HEALTHS, in), in.natural(),
+                in.all(4, ApplicationCodec::text), ApplicationCodec.constant(STAGES, in), in.natural());
     }
 
     public static String text(RestartProgress progress) {

@@ -118,7 +118,7 @@ final class SimulatedService {
             departure = new Departure(DRAIN_MILLIS, ORDER_MILLIS);
             startRevision = NEW;
             name = isMember ? name : "node-" + process;
-            long startMillis = 1_000 + random.nextInt(20_000);
+            long startMillis = 1_000L + random.nextInt(20_000);
             startedAt = isValueBad && isOfService() ? Long.MAX_VALUE : now + startMillis;
             if (startedAt == Long.MAX_VALUE) {
                 after(startMillis,

@@ -34,7 +34,7 @@ record ServicePods(Kubernetes kubernetes, String namespace, String name, int rep
     List<Integer> restartsSince(Map<String, Integer> before) {
         Map<String, Integer> now = restarts();
         assertThat(now.keySet()).as("the pods").isEqualTo(before.keySet());
-        return now.keySet().stream().map(it -> now.get(it) - before.get(it)).toList();
+        return now.entrySet().stream().map(it -> it.getValue() - before.getOrDefault(it.getKey(), 0)).toList();
     }
 
     /** What each pod returns for this path. */
