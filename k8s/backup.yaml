@@ -38,8 +38,11 @@ spec:
             - name: backup
               image: docker.io/curlimages/curl:8.15.0
               env:
+                # Alone in a variable, so that Kustomize can rename it with the Service: see renaming.yaml.
+                - name: BACKUP_SERVICE
+                  value: shop
                 - name: BACKUP_URL
-                  value: http://shop/raft-config/v1/backup
+                  value: http://$(BACKUP_SERVICE)/raft-config/v1/backup
                 - name: BACKUP_DIRECTORY
                   value: /backups
                 - name: BACKUP_USER

@@ -9,6 +9,8 @@ resources:
   - poddisruptionbudget.yaml
   - networkpolicy.yaml
   - backup.yaml
+configurations:
+  - renaming.yaml
 # On OpenShift:
 # components: [openshift]
 # With a native executable (on OpenShift: [openshift, native]):

@@ -123,6 +123,9 @@ spec:
             # A pod is ready when it has joined and has the current values. It stays ready while the cluster has no majority.
             - name: QUARKUS_RAFT_CONFIG_HEALTH_READINESS
               value: once
+            # If the set is scaled below its majority, a pod that restarts is ready with its last known values.
+            - name: QUARKUS_RAFT_CONFIG_HEALTH_READY_IF_SCALED_DOWN
+              value: "true"
             # The store may end the process for values that need a restart, because Kubernetes starts it again. Remove this if the
             # readiness probe does not include the check of the extension: requests would fail.
             - name: QUARKUS_RAFT_CONFIG_RESTART_SUPERVISED

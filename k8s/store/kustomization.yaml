@@ -15,6 +15,8 @@ images:
 # components: [../ambient]
 resources:
   - members.yaml
+configurations:
+  - renaming.yaml
 # Its name has a hash of the file, so a change restarts the members one by one.
 configMapGenerator:
   - name: raft-config

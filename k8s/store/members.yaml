@@ -127,6 +127,8 @@ spec:
               value: /var/lib/raft-config/node
             - name: QUARKUS_RAFT_CONFIG_HEALTH_READINESS
               value: once
+            - name: QUARKUS_RAFT_CONFIG_HEALTH_READY_IF_SCALED_DOWN
+              value: "true"
             - name: QUARKUS_RAFT_CONFIG_RESTART_SUPERVISED
               value: "true"
             - name: QUARKUS_RAFT_CONFIG_RESTART_DRAIN_TIME
@@ -331,8 +333,10 @@ spec:
                 capabilities:
                   drop: ["ALL"]
               env:
+                - name: BACKUP_SERVICE
+                  value: raft-config
                 - name: BACKUP_URL
-                  value: http://raft-config/raft-config/v1/backup
+                  value: http://$(BACKUP_SERVICE)/raft-config/v1/backup
                 - name: BACKUP_DIRECTORY
                   value: /backups
                 - name: BACKUP_USER

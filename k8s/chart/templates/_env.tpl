@@ -36,6 +36,8 @@
   value: /var/lib/raft-config/node
 - name: QUARKUS_RAFT_CONFIG_HEALTH_READINESS
   value: once
+- name: QUARKUS_RAFT_CONFIG_HEALTH_READY_IF_SCALED_DOWN
+  value: "true"
 - name: QUARKUS_RAFT_CONFIG_RESTART_SUPERVISED
   value: "true"
 - name: QUARKUS_RAFT_CONFIG_RESTART_DRAIN_TIME

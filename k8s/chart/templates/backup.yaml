@@ -21,8 +21,10 @@ spec:
             - name: backup
               {{- include "raft-config.jobContainer" . | nindent 14 }}
               env:
+                - name: BACKUP_SERVICE
+                  value: {{ $name }}
                 - name: BACKUP_URL
-                  value: http://{{ $name }}/raft-config/v1/backup
+                  value: http://$(BACKUP_SERVICE)/raft-config/v1/backup
                 - name: BACKUP_DIRECTORY
                   value: /backups
                 - name: BACKUP_USER

@@ -25,7 +25,7 @@ record DownReasons(HealthDataSource health, NodeStatus status) {
         return switch (health.readiness()) {
             case LEADER -> notCurrent();
             case STATE -> withoutValues();
-            case ONCE -> health.hasSettled() ? stopping() : notCurrent();
+            case ONCE -> health.isScaledDown() || health.hasSettled() ? stopping() : notCurrent();
         };
     }
 

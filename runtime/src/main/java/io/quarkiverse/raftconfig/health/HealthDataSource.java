@@ -28,6 +28,9 @@ public interface HealthDataSource {
     /** Whether the node has had the current values since its start or, as a follower, has waited for them in vain. */
     boolean hasSettled();
 
+    /** Whether the node has not {@linkplain #hasSettled settled}, and has seen too few pods for a majority since its start. */
+    boolean isScaledDown();
+
     /** Which replicated values the application gets: {@code all}, {@code none}, or those of a revision. */
     String startupValues();
 

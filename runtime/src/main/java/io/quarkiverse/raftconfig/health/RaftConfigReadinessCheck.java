@@ -25,7 +25,8 @@ public class RaftConfigReadinessCheck implements AsyncHealthCheck {
         String checks = switch (health.readiness()) {
             case LEADER -> RaftConfigStoreCheck.CHECKS;
             case STATE -> "this node has values";
-            case ONCE -> "this node has caught up since its start";
+            case ONCE -> health.isScaledDown() ? "this node has its last known values, and the others were scaled away"
+                    : "this node has caught up since its start";
         };
         return Uni.createFrom().item(HealthData.response(checks, health, status, new DownReasons(health, status).notReady()));
     }

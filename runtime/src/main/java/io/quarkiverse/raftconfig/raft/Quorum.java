@@ -34,7 +34,7 @@ public final class Quorum {
         return membership.isJoint() ? Math.min(byNew, reachedByMajorityOf(membership.oldVoters(), reached)) : byNew;
     }
 
-    private static boolean isMajorityOf(SortedSet<ReplicaId> voters, Predicate<ReplicaId> agrees) {
+    public static boolean isMajorityOf(SortedSet<ReplicaId> voters, Predicate<ReplicaId> agrees) {
         int count = 0;
         for (ReplicaId voter : voters) {
             count += agrees.test(voter) ? 1 : 0;

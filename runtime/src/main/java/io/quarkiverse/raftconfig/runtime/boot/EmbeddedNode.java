@@ -51,6 +51,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private volatile LastStartOutcome lastStart = LastStartOutcome.in(null);
     private volatile boolean stopping;
     private volatile boolean settled;
+    private volatile boolean scaledDown;
 
     EmbeddedNode(ValidatedSettings settings, NodeResources resources, Fleet fleet, SecretEncryption encryption,
             WorkTimeMetrics times, @Nullable FileCredentials certificates) {
@@ -226,6 +227,15 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
             settled = true;
         }
         return settled;
+    }
+
+    void othersWereScaledAway() {
+        scaledDown = true;
+    }
+
+    @Override
+    public boolean isScaledDown() {
+        return scaledDown && !settled;
     }
 
     @Override

@@ -39,6 +39,8 @@ import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.raft.StorageId;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
+import io.quarkiverse.raftconfig.runtime.settings.StatefulSetPods;
 import io.quarkiverse.raftconfig.runtime.settings.TlsSettings;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkus.runtime.LaunchMode;
@@ -156,6 +158,10 @@ final class MemberStart {
         Keyring keyring = own.keyring();
         PeerKeys keys = new PeerKeys(keyring.ids());
         HttpPeerTransport transport = new HttpPeerTransport(loop, own.wire(), security, keys, times);
+        StatefulSetPods pods = own.pods();
+        if (pods != null && own.tls().allowsPeers()) {
+            transport.expectJoiners();
+        }
         MemberFleet fleet = startRaft(own, new RaftNode.Ports(loop, threads.executors(), store, transport, times));
         RaftNode raft = fleet.node();
         FileCredentials certificates = FileCredentials.in(credentials);
@@ -164,6 +170,9 @@ final class MemberStart {
                 fleet, encryption, times, certificates);
         cleanup.replaceAllBy(node::close);
         new DataDirectoryWatch(raft, store, loop, node::onFileThread).start();
+        if (pods != null && own.readiness() == Readiness.ONCE && own.mapping().health().readyIfScaledDown()) {
+            new ScaleDownWatch(pods, raft, loop, node::othersWereScaledAway).start();
+        }
         if (certificates != null) {
             new CertificateReloader(name.value(), certificates, loop, threads.executors().files(),
                     transport::certificatesChanged).begin();

@@ -33,6 +33,10 @@ record StartLog(ValidatedSettings settings, Node node) {
     /** The name of a second or later pod of a StatefulSet: pods are numbered from 0. */
     private static final Pattern LATER_POD = Pattern.compile(".+-[1-9]\\d{0,2}");
 
+    /** Ends with the hash of the template and five random characters, for which Kubernetes uses no vowels. */
+    private static final Pattern POD_OF_DEPLOYMENT = Pattern
+            .compile(".+-[b-df-hj-np-tv-xz24-9]{5,10}-[b-df-hj-np-tv-xz24-9]{5}");
+
     void warnOfPeerSettings() {
         MemberStatus status = (MemberStatus) node.status();
         int port = settings.peerPort();
@@ -55,7 +59,10 @@ record StartLog(ValidatedSettings settings, Node node) {
         String path = directory.path().toString();
         // It may have founded a separate cluster by mistake. Such nodes all report that they are ready.
         String sign = siblings();
-        if (sign != null && settings.namesNoPeersInProduction() && status.membership().replicas().size() == 1) {
+        boolean isAlone = settings.namesNoPeersInProduction() && status.membership().replicas().size() == 1;
+        if (isAlone && isPod(POD_OF_DEPLOYMENT)) {
+            RaftConfigLog.LOG.aloneInDeployment(status.nodeName());
+        } else if (isAlone && sign != null) {
             RaftConfigLog.LOG.aloneThoughNamed(status.nodeName(), sign, path, status.nodeName());
         }
         if (settings.hasPrivateStore()) {
@@ -67,15 +74,19 @@ record StartLog(ValidatedSettings settings, Node node) {
 
     /** A sign that this application has other replicas; null if there is none. */
     private @Nullable String siblings() {
-        String host = System.getenv("HOSTNAME");
-        boolean isLaterPod = host != null && System.getenv("KUBERNETES_SERVICE_HOST") != null
-                && LATER_POD.matcher(host).matches();
         if (settings.configured().areForOtherProfile("members")) {
             return key("members") + " is set for another profile";
         } else if (settings.nodeId() != null) {
             return key("node-id") + " is set";
         }
-        return isLaterPod ? "the name of its pod, " + host + ", ends like that of a second or later replica" : null;
+        return isPod(LATER_POD)
+                ? "the name of its pod, " + System.getenv("HOSTNAME") + ", ends like that of a second or later replica"
+                : null;
+    }
+
+    private static boolean isPod(Pattern name) {
+        String host = System.getenv("HOSTNAME");
+        return host != null && System.getenv("KUBERNETES_SERVICE_HOST") != null && name.matcher(host).matches();
     }
 
     /** The only line that dev mode and tests usually get from this extension. */

@@ -96,7 +96,9 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
         long slowMillis = Math.min(node.limits().currentValuesMillis(ManagementFactory.getRuntimeMXBean().getUptime()),
                 startupTimeoutMillis);
         long millis = Math.max(CURRENT_MILLIS, slowMillis);
-        CompletableFuture<Boolean> isCurrent = node.readLinearizable(millis).handle((state, failure) -> failure == null)
+        // The read of a member would fail if it learns that it was removed, although it is about to be added again.
+        CompletionStage<?> current = node.isFollower() ? node.readLinearizable(millis) : node.caughtUp();
+        CompletableFuture<Boolean> isCurrent = current.handle((result, failure) -> failure == null)
                 .toCompletableFuture().completeOnTimeout(false, millis, TimeUnit.MILLISECONDS);
         awaitOrStop(isCurrent.thenApply(it -> null), "the current values, for at most " + millis + " ms, because " + why,
                 Long.MAX_VALUE);
@@ -154,10 +156,16 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
         Path path = settings.dataDir();
         String reason = Objects.requireNonNullElse(node.status().waitingFor(), what);
         return ("Node " + node.status().nodeName() + " waits for " + reason + ". "
-                + peers(true, "Connected: ") + peers(false, "Not connected: ")
+                + peers(true, "Connected: ") + peers(false, "Not connected: ") + discovery()
                 + (settings.follow().isEmpty() ? "" : key("follow") + ": " + String.join(", ", settings.follow()) + ". ")
                 // Shows if the node was started in the wrong directory, and so without its data.
                 + (path == null ? "" : "Data directory: " + path.toAbsolutePath() + ".")).strip();
+    }
+
+    private String discovery() {
+        return settings.pods() == null || settings.join().isEmpty() ? ""
+                : "It looks for the others at " + String.join(", ", settings.join()) + " (" + key("discovery.service")
+                        + ", which must be the serviceName of the StatefulSet). ";
     }
 
     /** The settings of a follower list no members. */

@@ -216,7 +216,8 @@ public interface RaftConfigSettings {
         /**
          * The headless Service of the StatefulSet to which this pod belongs. It replaces `members`, `join` and
          * `peer.advertised`: the pod `shop-0` is reached at `shop-0.<service>` and `peer.port`. The node id must be the name of
-         * the pod.
+         * the pod. If a tool such as Kustomize has added a prefix or suffix to the name of the Service, the pod finds that
+         * name.
          */
         @ConfigDocDefault("none")
         Optional<String> service();
@@ -274,7 +275,10 @@ public interface RaftConfigSettings {
         @WithDefault("0.0.0.0")
         String host();
 
-        /** The port for the other nodes; `0` takes a free one. A cluster of one opens it if its `members` name others. */
+        /**
+         * The port for the other nodes; `0` takes a free one. A cluster of one opens it if its `members` name others,
+         * or if it has a `discovery.service`.
+         */
         @WithDefault("7420")
         int port();
 
@@ -681,6 +685,13 @@ public interface RaftConfigSettings {
         @WithDefault("leader")
         @ConfigDocDefault("leader; once if the application has a name")
         Readiness readiness();
+
+        /**
+         * With `once` and `discovery.service`: whether a pod is also ready with its last known values if that Service lists
+         * it, but lists too few pods for a majority. So a StatefulSet that is scaled to one still serves requests.
+         */
+        @WithDefault("false")
+        boolean readyIfScaledDown();
 
         enum Readiness {
             /** With a leader, caught up. */

@@ -167,8 +167,9 @@ record SettingsValidator(RaftConfigSettings settings, ConfigSourceContext contex
         if (pods == null) {
             problems.add("discovery.service", "needs the name of a pod of a StatefulSet, such as shop-0, as " + key("node-id")
                     + "; it is \"" + SettingProblems.printable(self) + "\"");
+            return null;
         }
-        return pods;
+        return System.getenv("KUBERNETES_SERVICE_HOST") == null ? pods : pods.withServiceIn(pods.fullName());
     }
 
     private SortedMap<NodeId, String> members() {

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.runtime.settings;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -20,7 +22,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * @param set the name of the StatefulSet
  * @param founders how many pods found the cluster
  */
-record StatefulSetPods(String self, String set, String service, int port, int founders) {
+public record StatefulSetPods(String self, String set, String service, int port, int founders) {
 
     private static final Pattern POD = Pattern.compile("(.+)-(0|[1-9]\\d{0,8})");
 
@@ -29,6 +31,26 @@ record StatefulSetPods(String self, String set, String service, int port, int fo
         Matcher name = POD.matcher(self);
         return name.matches() && NodeId.isValid(self) ? new StatefulSetPods(self, name.group(1), service, port, founders)
                 : null;
+    }
+
+    /**
+     * Kustomize adds a prefix or suffix to the name of the Service, but not to the variable that has this name. Kubernetes puts
+     * the true name into the full name of the pod, such as {@code shop-green-0.shop-peers-green.prod.svc.cluster.local}.
+     */
+    StatefulSetPods withServiceIn(String fullName) {
+        String[] labels = fullName.split("\\.", -1);
+        boolean isRenamed = labels.length > 3 && labels[0].equals(self) && labels[1].contains(service)
+                && labels[3].equals("svc");
+        return isRenamed ? new StatefulSetPods(self, set, labels[1], port, founders) : this;
+    }
+
+    /** From {@code /etc/hosts}, which Kubernetes writes. */
+    String fullName() {
+        try {
+            return InetAddress.getByName(self).getCanonicalHostName();
+        } catch (UnknownHostException e) {
+            return self;
+        }
     }
 
     /** The pods that found the cluster, by node id. */
@@ -45,6 +67,10 @@ record StatefulSetPods(String self, String set, String service, int port, int fo
         List<String> others = new ArrayList<>(members().values());
         others.remove(ownAddress());
         return others;
+    }
+
+    public String ownHost() {
+        return self + "." + service;
     }
 
     String ownAddress() {

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Set;
@@ -70,6 +71,40 @@ class GoneMembersTest {
         cluster.restartJoiner(N4);
         cluster.await(() -> statusOf(N4) == MembershipStatus.LEARNER && "2".equals(cluster.value(N4, "a")));
         assertThat(voters()).hasSize(3);
+    }
+
+    @Test
+    void aRemovedLearnerCatchesUpWhileItsStartStillWaits() {
+        // given a learner that was scaled away and removed, and a later write
+        addLearner(N4);
+        cluster.get(cluster.put(cluster.leader(), "a", "1"));
+        cluster.time().passMillis(2_000);
+        cluster.crash(N4);
+        cluster.time().passMillis(GONE_MILLIS);
+        cluster.await(() -> !cluster.node(cluster.leader()).status().membership().names(N4));
+        cluster.time().passMillis(5_000);
+        cluster.get(cluster.put(cluster.leader(), "a", "2"));
+
+        // when it comes back on its old volume
+        cluster.restartJoiner(N4);
+        cluster.time().passMillis(2_500);
+
+        // then it has the current values after half of the five seconds that a start waits
+        assertThat(cluster.node(N4).caughtUp()).isCompleted();
+        assertThat(cluster.value(N4, "a")).isEqualTo("2");
+    }
+
+    @Test
+    void aRequestSaysHowManyReplicasTheMajorityNeeds() {
+        // given only one voter of three
+        NodeId left = cluster.follower();
+        cluster.running().stream().filter(it -> !it.equals(left)).toList().forEach(cluster::crash);
+        cluster.time().passMillis(5_000);
+
+        // then writes and reads name the cause
+        String cause = "The store lacks its majority: it needs 2 of its 3 voting replicas, and this node reaches 1";
+        assertThatThrownBy(() -> cluster.get(cluster.put(left, "a", "2"))).hasMessageContaining(cause);
+        assertThatThrownBy(() -> cluster.get(cluster.node(left).readLinearizable(1_000))).hasMessageContaining(cause);
     }
 
     @Test

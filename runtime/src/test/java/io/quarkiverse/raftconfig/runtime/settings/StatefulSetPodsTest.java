@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import io.quarkiverse.raftconfig.raft.NodeId;
 
@@ -25,6 +27,18 @@ class StatefulSetPodsTest {
         StatefulSetPods pods = Objects.requireNonNull(StatefulSetPods.of("my-shop-10", "peers.prod.svc", 1, 1));
         assertThat(pods.join()).containsExactly("my-shop-0.peers.prod.svc:1");
         assertThat(pods.ownAddress()).isEqualTo("my-shop-10.peers.prod.svc:1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "peers, shop-0.peers-green.prod.svc.cluster.local, peers-green",
+            "peers, shop-0.green-peers.prod.svc.cluster.local, green-peers",
+            "peers, shop-0.other.prod.svc.cluster.local, peers",
+            "peers, shop-0, peers", "peers, shop-0.peers-green.example.org, peers",
+            "peers.example.org, shop-0.peers-green.prod.svc.cluster.local, peers.example.org" })
+    void onlyAServiceWithAPrefixOrSuffixReplacesTheSetting(String setting, String fullName, String expected) {
+        StatefulSetPods pods = Objects.requireNonNull(StatefulSetPods.of("shop-0", setting, 7420, 3));
+
+        assertThat(pods.withServiceIn(fullName).service()).isEqualTo(expected);
     }
 
     @Test

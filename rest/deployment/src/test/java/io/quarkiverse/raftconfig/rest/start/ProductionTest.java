@@ -211,6 +211,10 @@ class ProductionTest {
         try (Replica replica = run(StoredState.newDirectory(), pod, Map.of()).awaitStarted()) {
             assertThat(replica.output()).contains("Node shop-1 is a CLUSTER OF ONE");
         }
+        Map<String, String> ofDeployment = Map.of("HOSTNAME", "shop-7d9f8b6c54-x2lqz", "KUBERNETES_SERVICE_HOST", "127.0.0.1");
+        try (Replica replica = run(StoredState.newDirectory(), ofDeployment, Map.of()).awaitStarted()) {
+            assertThat(replica.output()).contains("is a CLUSTER OF ONE", "pod of a Deployment", "StatefulSet");
+        }
         // but not without such a sign, or if it is confirmed
         try (Replica replica = run(StoredState.newDirectory()).awaitStarted()) {
             assertThat(replica.output()).doesNotContain("CLUSTER OF ONE");

@@ -32,6 +32,7 @@ final class ClusterJoiner extends NodeComponent {
     private final boolean returns;
     private final ReschedulableTimer retry;
     private final ReschedulableTimer leaderCheck;
+    private final ReschedulableTimer startCheck;
     private final Runnable onChange;
     private boolean active;
     private boolean asking;
@@ -41,6 +42,8 @@ final class ClusterJoiner extends NodeComponent {
     private boolean leaderless;
     /** The same at the last two checks: no election takes that long. */
     private boolean lost;
+    /** Whether no leader was known soon after the start, nor since. The application waits only a few seconds for its values. */
+    private boolean startedAlone;
     /** The next request goes to another member: this one may have left the cluster, or not reach the leader. */
     private @Nullable NodeId lastAsked;
     private @Nullable String refusal;
@@ -54,6 +57,10 @@ final class ClusterJoiner extends NodeComponent {
         this.onChange = onChange;
         this.retry = new ReschedulableTimer(loop, this::ask);
         this.leaderCheck = new ReschedulableTimer(loop, this::seekIfNoLeader);
+        this.startCheck = new ReschedulableTimer(loop, () -> {
+            startedAlone = true;
+            update();
+        });
     }
 
     /** Whether the node of {@code identity} asks to become a member, and does not found a cluster. */
@@ -66,6 +73,7 @@ final class ClusterJoiner extends NodeComponent {
     void begin() {
         update();
         if (asks()) {
+            startCheck.setTo(loop.nowMillis() + PAUSE_MILLIS);
             leaderCheck.setTo(loop.nowMillis() + LEADER_CHECK_MILLIS);
         }
     }
@@ -98,7 +106,8 @@ final class ClusterJoiner extends NodeComponent {
     /** To be called with every step. */
     void update() {
         // A node that was removed while it was away is not informed of that: it just knows no leader.
-        boolean mayBeRemoved = host.isRemoved() || (lost && !host.knowsLeader());
+        startedAlone &= !host.knowsLeader();
+        boolean mayBeRemoved = host.isRemoved() || startedAlone || (lost && !host.knowsLeader());
         boolean isWanted = !ended && asks() && (!services.affiliation().hasBeenMember() || (returns && mayBeRemoved));
         if (isWanted != active) {
             active = isWanted;
@@ -116,6 +125,7 @@ final class ClusterJoiner extends NodeComponent {
         ended = true;
         active = false;
         retry.cancel();
+        startCheck.cancel();
         leaderCheck.cancel();
         seek(false);
     }

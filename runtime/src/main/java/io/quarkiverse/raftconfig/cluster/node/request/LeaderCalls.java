@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,10 @@ import io.quarkiverse.raftconfig.cluster.ports.PeerResponse;
 import io.quarkiverse.raftconfig.cluster.ports.PeerTransport;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
+import io.quarkiverse.raftconfig.raft.Membership;
 import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Quorum;
+import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 
 /**
@@ -91,6 +95,20 @@ final class LeaderCalls extends NodeComponent {
             throw new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, "the answer is of another kind");
         }
         return type.cast(response);
+    }
+
+    /** Adds what the operator can do, if too few voters are connected for an election. */
+    String withCause(String reason) {
+        Membership membership = host.core().membership();
+        Predicate<ReplicaId> isReached = it -> it.equals(self) || transport.isConnected(it);
+        if (membership.isBlank() || Quorum.hasMajority(membership, isReached)) {
+            return reason;
+        }
+        // Of a joint membership, the half that lacks its majority.
+        Set<ReplicaId> voters = Quorum.isMajorityOf(membership.voters(), isReached) ? membership.oldVoters()
+                : membership.voters();
+        return reason + ". The store lacks its majority: it needs " + (voters.size() / 2 + 1) + " of its " + voters.size()
+                + " voting replicas, and this node reaches " + voters.stream().filter(isReached).count();
     }
 
     int open() {
@@ -217,7 +235,7 @@ final class LeaderCalls extends NodeComponent {
         /** If a leader was asked, its answer arrives at this time too, and is more precise. */
         private void timeIsOver() {
             if (waiting.contains(this)) {
-                end("no leader has answered in time: " + lastReason);
+                end(withCause("no leader has answered in time: " + lastReason));
             }
         }
 

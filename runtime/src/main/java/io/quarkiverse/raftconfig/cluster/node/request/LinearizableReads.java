@@ -40,7 +40,8 @@ public final class LinearizableReads extends NodeComponent {
      */
     CompletableFuture<Void> begin(long deadlineMillis) {
         CompletableFuture<Void> read = new CompletableFuture<>();
-        open.add(read, deadlineMillis, "no leader has confirmed the read in time", reason -> end(read, reason));
+        open.add(read, deadlineMillis, "no leader has confirmed the read in time",
+                reason -> end(read, calls.withCause(reason)));
         gathered.put(read, deadlineMillis);
         return read;
     }

@@ -49,6 +49,7 @@ public final class HttpPeerTransport implements PeerTransport {
     private @Nullable TransportContext transportContext;
     private @Nullable CompletionStage<Integer> port;
     private int requiredFeatureLevel = FeatureLevel.FIRST;
+    private boolean expectsJoiners;
 
     /** @param keys their ids are sent to peers, and those of peers are recorded there */
     public HttpPeerTransport(VertxLoop loop, WireSettings settings, PeerSecurity security, PeerKeys keys,
@@ -58,6 +59,11 @@ public final class HttpPeerTransport implements PeerTransport {
         this.keys = keys;
         this.times = times;
         this.tls = TlsContexts.of(security, TlsContexts.HTTP_2);
+    }
+
+    /** Opens the port even if this node knows no other, because new ones may ask to join. Called before {@link #start}. */
+    public void expectJoiners() {
+        expectsJoiners = true;
     }
 
     @Override
@@ -124,7 +130,7 @@ public final class HttpPeerTransport implements PeerTransport {
         CompletionStage<Integer> opening = port;
         if (opening == null) {
             addresses.remove(self().node());
-            if (addresses.isEmpty() && sought.isEmpty() && !self().awaitsOthers()) {
+            if (addresses.isEmpty() && sought.isEmpty() && !self().awaitsOthers() && !expectsJoiners) {
                 return CompletableFuture.completedFuture(null);
             }
             opening = transportContext().port.open();

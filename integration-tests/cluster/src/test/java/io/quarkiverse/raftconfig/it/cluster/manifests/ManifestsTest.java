@@ -42,9 +42,9 @@ class ManifestsTest {
 
         // then it holds nothing but what this test knows, and leaves no file out
         assertThat(kustomization.fieldNames()).toIterable().containsExactlyInAnyOrder("apiVersion", "kind", "resources",
-                "labels", "images");
+                "configurations", "labels", "images");
         assertThat(kustomization.path("resources")).extracting(JsonNode::asText).containsExactlyInAnyOrderElementsOf(
-                Manifests.files().stream().filter(file -> !file.equals("kustomization.yaml")).toList());
+                Manifests.files().stream().filter(file -> !file.matches("(kustomization|renaming).yaml")).toList());
         assertThat(Manifests.all()).hasSize(7);
     }
 
@@ -128,6 +128,7 @@ class ManifestsTest {
     @Test
     void aPodStaysInItsServiceWithoutAMajority() throws IOException {
         assertThat(variable("QUARKUS_RAFT_CONFIG_HEALTH_READINESS").getValue()).isEqualTo("once");
+        assertThat(variable("QUARKUS_RAFT_CONFIG_HEALTH_READY_IF_SCALED_DOWN").getValue()).isEqualTo("true");
     }
 
     @Test

@@ -37,8 +37,14 @@ final class ShopPods implements AutoCloseable {
     ShopPods(Path directory, int most, List<String> jvm) throws IOException {
         this.directory = directory;
         this.jvm = jvm;
-        Files.writeString(hosts(), IntStream.range(0, most)
-                .mapToObj(i -> address(i) + " shop-" + i + "." + SERVICE + " " + SERVICE)
+        list(most, SERVICE);
+    }
+
+    /** From now on, the DNS has the first {@code count} pods below {@code service}, and no other name. */
+    void list(int count, String service) throws IOException {
+        Files.writeString(hosts(), IntStream.range(0, count)
+                .mapToObj(i -> "%s shop-%s.%s.default.svc.cluster.local shop-%2$s shop-%2$s.%3$s %3$s".formatted(address(i), i,
+                        service))
                 .collect(Collectors.joining("\n", "127.0.0.1 localhost\n", "\n")));
     }
 
@@ -79,6 +85,8 @@ final class ShopPods implements AutoCloseable {
         List<String> options = new ArrayList<>(jvm);
         options.add("-Djdk.net.hosts.file=" + hosts());
         options.add("-Dvertx.disableDnsResolver=true");
+        options.add("-Dsun.net.inetaddr.ttl=0");
+        options.add("-Dsun.net.inetaddr.negative.ttl=0");
         return options;
     }
 

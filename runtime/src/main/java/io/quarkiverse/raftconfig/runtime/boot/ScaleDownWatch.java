@@ -1,0 +1,67 @@
+package io.quarkiverse.raftconfig.runtime.boot;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+
+import io.netty.util.concurrent.Future;
+import io.quarkiverse.raftconfig.cluster.node.RaftNode;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.runtime.settings.StatefulSetPods;
+
+/**
+ * Finds out whether a pod waits in vain to catch up, because its StatefulSet has too few pods for a majority. The headless
+ * Service lists all pods, also those that are not ready. A name that does not resolve shows nothing: it may be wrong, or the
+ * DNS may be down. Lives on the loop.
+ *
+ * @param onScaledDown runs at most once
+ */
+record ScaleDownWatch(StatefulSetPods pods, RaftNode node, VertxLoop loop, Runnable onScaledDown) {
+
+    private static final int PAUSE_MILLIS = 1_000;
+
+    /** Asks until the node has caught up. */
+    void start() {
+        if (!node.caughtUp().toCompletableFuture().isDone()) {
+            NodeEventLoop.unlessStopped(() -> loop.schedule(PAUSE_MILLIS, this::ask));
+        }
+    }
+
+    private void ask() {
+        Future<List<InetSocketAddress>> own = resolve(pods.ownHost());
+        Future<List<InetSocketAddress>> all = resolve(pods.service());
+        own.addListener(first -> all.addListener(second -> answered(addresses(own), addresses(all))));
+    }
+
+    private Future<List<InetSocketAddress>> resolve(String host) {
+        return loop.names().resolveAll(InetSocketAddress.createUnresolved(host, pods.port()));
+    }
+
+    private static List<InetAddress> addresses(Future<List<InetSocketAddress>> answer) {
+        return answer.isSuccess() ? answer.getNow().stream().map(InetSocketAddress::getAddress).distinct().toList() : List.of();
+    }
+
+    private void answered(List<InetAddress> own, List<InetAddress> all) {
+        MemberStatus status = node.status();
+        InetAddress self = own.stream().filter(all::contains).findFirst().orElse(null);
+        // A pod may have an address of IPv4 and one of IPv6.
+        long listed = all.stream().filter(it -> self != null && it.getClass() == self.getClass()).count();
+        int needed = status.voters() / 2 + 1;
+        if (self != null && listed < needed && hasValuesToServe(status)) {
+            RaftConfigLog.LOG.scaledDown(status.nodeName(), pods.service(), listed, needed, status.revision());
+            onScaledDown.run();
+        } else {
+            start();
+        }
+    }
+
+    private static boolean hasValuesToServe(MemberStatus status) {
+        MembershipStatus role = status.membershipStatus();
+        boolean isMember = role == MembershipStatus.VOTER || role == MembershipStatus.LEARNER;
+        return isMember && status.hasState() && status.degraded() == null && !status.caughtUp();
+    }
+}
