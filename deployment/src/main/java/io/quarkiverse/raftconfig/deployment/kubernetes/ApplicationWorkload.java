@@ -19,9 +19,26 @@ import io.smallrye.config.SmallRyeConfig;
  * and that must stay as it is.
  *
  * @param name which Quarkus gives to the Deployment or StatefulSet, its container and its Service
+ * @param target as in {@code quarkus.kubernetes.deployment-target}
+ * @param hasHealth whether the application has health checks, for which Quarkus generates the probes
  * @param config with which the application is built
  */
-record ApplicationWorkload(String name, SmallRyeConfig config) {
+record ApplicationWorkload(String name, String target, boolean hasHealth, SmallRyeConfig config) {
+
+    /** The full name of a setting of Quarkus for this target, such as {@code replicas}. */
+    String setting(String name) {
+        return setting(target, name);
+    }
+
+    static String setting(String target, String name) {
+        return (target.equals("openshift") ? "quarkus.openshift." : "quarkus.kubernetes.") + name;
+    }
+
+    /** Whether the application has set it, even if to its default. */
+    boolean hasSetting(String name) {
+        return PodSettings.isWritten(config.getConfigValue(setting(name)));
+    }
+
     boolean owns(HasMetadata resource) {
         return resource.getMetadata() != null && name.equals(resource.getMetadata().getName());
     }

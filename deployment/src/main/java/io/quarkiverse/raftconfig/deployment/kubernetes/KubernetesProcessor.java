@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.deployment.kubernetes;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
@@ -23,22 +24,25 @@ final class KubernetesProcessor {
             Optional<KubernetesHealthReadinessPathBuildItem> readiness, BuildProducer<DecoratorBuildItem> decorators) {
         String readinessPath = readiness.map(KubernetesHealthReadinessPathBuildItem::getPath).orElse(null);
         // Without that extension there are no targets, and the classes of the decorators can't be loaded.
-        targets.stream().filter(KubernetesDeploymentTargetBuildItem::isEnabled)
-                .map(KubernetesDeploymentTargetBuildItem::getName).distinct().forEach(it -> {
-                    ApplicationWorkload workload = new ApplicationWorkload(name(it, application),
-                            ConfigProvider.getConfig().unwrap(SmallRyeConfig.class));
-                    ReadinessEndpoints endpoints = ReadinessEndpoints.of(readinessPath, workload.config());
-                    decorators.produce(new DecoratorBuildItem(it, new StatefulSetDecorator(it, workload)));
-                    decorators.produce(new DecoratorBuildItem(it, new ReadinessDecorator(workload, endpoints)));
-                    decorators.produce(new DecoratorBuildItem(it, new InitJobDecorator(workload)));
-                    decorators.produce(new DecoratorBuildItem(it, new FollowerDecorator(workload)));
-                });
+        for (KubernetesDeploymentTargetBuildItem target : KubernetesDeploymentTargetBuildItem.mergeList(targets)) {
+            if (target.isEnabled()) {
+                ApplicationWorkload workload = new ApplicationWorkload(name(target.getName(), application), target.getName(),
+                        readinessPath != null, ConfigProvider.getConfig().unwrap(SmallRyeConfig.class));
+                FragmentDecorator fragment = new FragmentDecorator(workload);
+                if (target.getKind().equals("StatefulSet")) {
+                    decorators.produce(new DecoratorBuildItem(target.getName(), fragment));
+                }
+                ReadinessEndpoints endpoints = ReadinessEndpoints.of(readinessPath, workload.config());
+                Stream.<Object> of(new StatefulSetDecorator(workload, fragment), new ReadinessDecorator(workload, endpoints),
+                        new InitJobDecorator(workload), new FollowerDecorator(workload))
+                        .forEach(it -> decorators.produce(new DecoratorBuildItem(target.getName(), it)));
+            }
+        }
     }
 
     /** The name of the application's own Deployment or StatefulSet. */
     private static String name(String target, ApplicationInfoBuildItem application) {
-        String settings = target.equals("openshift") ? target : "kubernetes";
-        return ConfigProvider.getConfig().getOptionalValue("quarkus." + settings + ".name", String.class)
+        return ConfigProvider.getConfig().getOptionalValue(ApplicationWorkload.setting(target, "name"), String.class)
                 .orElse(application.getName());
     }
 }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
 
@@ -18,20 +20,25 @@ final class ManifestNotes {
     private final PodSpec written;
 
     /** @param pod before the extension completes it */
-    ManifestNotes(String target, ApplicationWorkload workload, PodSpec pod) {
-        this.target = target;
+    ManifestNotes(ApplicationWorkload workload, PodSpec pod) {
+        this.target = workload.target();
         this.workload = workload;
         this.pod = pod;
         this.written = pod.edit().build();
     }
 
-    /** Call it when the pod is complete. */
-    String describe() {
+    /**
+     * Call it when the pod is complete.
+     *
+     * @param namespace null if the manifest names none
+     */
+    String describe(@Nullable String namespace) {
         List<String> lines = new ArrayList<>(List.of(target + ".yml has a StatefulSet of members of quarkus-raft-config."));
         List<SecretKeySelector> secrets = addedSecrets();
         if (!secrets.isEmpty()) {
+            String option = namespace == null ? "" : " -n " + namespace;
             lines.add("Before you apply it for the first time, create its Secret:");
-            lines.add("  kubectl create secret generic " + secrets.get(0).getName() + secrets.stream()
+            lines.add("  kubectl create secret generic " + secrets.get(0).getName() + option + secrets.stream()
                     .map(it -> " --from-literal=" + it.getKey() + "=\"$(openssl rand -base64 32)\"")
                     .collect(Collectors.joining()));
         }

@@ -18,13 +18,10 @@ import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
-import io.fabric8.kubernetes.api.model.Probe;
-import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import io.quarkus.runtime.configuration.DurationConverter;
 
 /**
  * Fills in what the application has left open in the generated pod of a member.
@@ -37,7 +34,7 @@ record MemberPod(ApplicationWorkload workload, PodSpec pod, PodSpec wanted) {
 
     /** The application may set these in its configuration. */
     private static final List<String> DEFAULTS = List.of("remove-gone-after", "replace-lost-after", "shutdown.majority-timeout",
-            "startup.timeout", "peer.port");
+            "startup.timeout", "peer.port", "health.ready-if-scaled-down");
     /** The StatefulSet decides these. What the configuration has is for another environment. */
     private static final List<String> IDENTITY = List.of("node-id", "members", "join", "data-dir");
 
@@ -45,14 +42,11 @@ record MemberPod(ApplicationWorkload workload, PodSpec pod, PodSpec wanted) {
     /** For the pause before the stop, and for the application. */
     private static final long STOP_SECONDS = 30;
 
-    /** The times of a generated probe, if the application has set none. */
-    private static final Probe QUARKUS_DEFAULTS = new ProbeBuilder().withInitialDelaySeconds(5).withPeriodSeconds(10)
-            .withTimeoutSeconds(10).withSuccessThreshold(1).withFailureThreshold(3).build();
-
     void complete(boolean isOpenShift) {
         PodSettings settings = workload.settings(pod);
         completeSettings(settings, workload.settings(wanted));
         completeContainer(settings, workload.container(wanted));
+        new MemberProbes(workload, settings, workload.container(wanted)).complete();
         completeSecurity(isOpenShift);
         completeGracePeriod(settings);
         if (pod.getTopologySpreadConstraints().isEmpty()) {
@@ -68,8 +62,7 @@ record MemberPod(ApplicationWorkload workload, PodSpec pod, PodSpec wanted) {
 
     private void completeGracePeriod(PodSettings settings) {
         long written = Objects.requireNonNullElse(pod.getTerminationGracePeriodSeconds(), QUARKUS_GRACE_SECONDS);
-        long needed = settings.value("shutdown.majority-timeout").filter(it -> !it.contains("$("))
-                .map(it -> DurationConverter.parseDuration(it).toSeconds() + STOP_SECONDS)
+        long needed = settings.seconds("shutdown.majority-timeout").map(it -> it + STOP_SECONDS)
                 .orElse(wanted.getTerminationGracePeriodSeconds());
         if (written == QUARKUS_GRACE_SECONDS) {
             pod.setTerminationGracePeriodSeconds(needed);
@@ -114,15 +107,8 @@ record MemberPod(ApplicationWorkload workload, PodSpec pod, PodSpec wanted) {
             own.getPorts().add(peer);
         }
         own.setResources(withRequests(own.getResources(), wanted.getResources().getRequests()));
-        own.setStartupProbe(timed(own.getStartupProbe(), wanted.getStartupProbe()));
-        own.setReadinessProbe(timed(own.getReadinessProbe(), wanted.getReadinessProbe()));
-        own.setLivenessProbe(timed(own.getLivenessProbe(), wanted.getLivenessProbe()));
         fill(own, wanted, Container::getLifecycle, Container::setLifecycle);
         fill(own, wanted, Container::getSecurityContext, Container::setSecurityContext);
-        if (own.getStartupProbe() == null) {
-            LOG.warn("The generated Kubernetes manifest has no startup probe, so an update does not wait for the nodes of "
-                    + "quarkus-raft-config. Add the extension quarkus-smallrye-health");
-        }
     }
 
     /** A context of the application decides the user. Any user needs {@code fsGroup} to write to the volume. */
@@ -150,20 +136,5 @@ record MemberPod(ApplicationWorkload workload, PodSpec pod, PodSpec wanted) {
         requests.keySet().removeAll(resources.getLimits().keySet());
         requests.putAll(resources.getRequests());
         return new ResourceRequirementsBuilder(resources).withRequests(requests).build();
-    }
-
-    /** The path and the port are those of the application, and so are the times that it has set. */
-    private static @Nullable Probe timed(@Nullable Probe own, Probe wanted) {
-        return own == null ? null
-                : new ProbeBuilder(own)
-                        .withInitialDelaySeconds(time(own, wanted, Probe::getInitialDelaySeconds))
-                        .withPeriodSeconds(time(own, wanted, Probe::getPeriodSeconds))
-                        .withTimeoutSeconds(time(own, wanted, Probe::getTimeoutSeconds))
-                        .withSuccessThreshold(time(own, wanted, Probe::getSuccessThreshold))
-                        .withFailureThreshold(time(own, wanted, Probe::getFailureThreshold)).build();
-    }
-
-    private static @Nullable Integer time(Probe own, Probe wanted, Function<Probe, Integer> field) {
-        return Objects.equals(field.apply(own), field.apply(QUARKUS_DEFAULTS)) ? field.apply(wanted) : field.apply(own);
     }
 }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
+import io.quarkus.runtime.configuration.DurationConverter;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 
@@ -41,6 +42,11 @@ record PodSettings(Container container, SmallRyeConfig config) {
     /** Empty also if it is not a number: Kubernetes may replace {@code $(PORT)} by one. */
     Optional<Integer> number(String name) {
         return value(name).map(String::strip).filter(it -> it.matches("\\d{1,9}")).map(Integer::valueOf);
+    }
+
+    /** Of a duration. Empty also if Kubernetes replaces a part of it. */
+    Optional<Long> seconds(String name) {
+        return value(name).filter(it -> !it.contains("$(")).map(it -> DurationConverter.parseDuration(it).toSeconds());
     }
 
     Optional<EnvVar> inEnvironment(String name) {

@@ -42,11 +42,12 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
 
     private final String target;
     private final ApplicationWorkload workload;
+    private final FragmentDecorator fragment;
 
-    /** @param target as in {@code quarkus.kubernetes.deployment-target} */
-    StatefulSetDecorator(String target, ApplicationWorkload workload) {
-        this.target = target;
+    StatefulSetDecorator(ApplicationWorkload workload, FragmentDecorator fragment) {
+        this.target = workload.target();
         this.workload = workload;
+        this.fragment = fragment;
     }
 
     /** After those that make the StatefulSet, and those that configure it. */
@@ -73,13 +74,20 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
         }
         items.stream().filter(workload::owns).forEach(StatefulSetDecorator::selectAllVersions);
         if (!settings(set).follows()) {
+            fragment.restoreClaims(set);
             complete(set, template("statefulset.yaml", StatefulSet.class).getSpec());
             Stream.concat(headlessService(set, items).stream(), budget(set, items).stream()).forEach(it -> {
                 it.getMetadata().setNamespace(set.getMetadata().getNamespace());
                 items.add(it);
             });
         }
+        new Autoscalers(workload).retarget(items, voters(settings(set)));
         list.withItems(items);
+    }
+
+    private static int voters(PodSettings settings) {
+        return settings.follows() ? 0
+                : Math.max(settings.number("voters").orElse(0), settings.number("discovery.replicas").orElse(0));
     }
 
     /** The selector of a StatefulSet can't be changed, and during an update it has pods of two versions. */
@@ -125,11 +133,20 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
         }
         completeReplicas(spec, settings(set), wanted.getReplicas());
         completeServiceName(spec, settings(set), wanted.getServiceName());
-        ManifestNotes notes = new ManifestNotes(target, workload, spec.getTemplate().getSpec());
+        warnOfOrdinals(spec);
+        ManifestNotes notes = new ManifestNotes(workload, spec.getTemplate().getSpec());
         new MemberPod(workload, spec.getTemplate().getSpec(), wanted.getTemplate().getSpec())
                 .complete(target.equals(OPENSHIFT));
         new MemberVolumes(workload, spec, wanted).complete();
-        LOG.info(notes.describe());
+        LOG.info(notes.describe(set.getMetadata().getNamespace()));
+    }
+
+    private void warnOfOrdinals(StatefulSetSpec spec) {
+        int start = spec.getOrdinals() == null ? 0 : Objects.requireNonNullElse(spec.getOrdinals().getStart(), 0);
+        if (start > 0) {
+            LOG.warnf("The StatefulSet has ordinals.start: %d, but the pods from %s-0 on found the store. A new store would "
+                    + "wait for that pod forever. Remove ordinals", start, workload.name());
+        }
     }
 
     /** The cluster is founded when all founders run. */
@@ -137,7 +154,7 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
         Optional<Integer> founders = settings.number("discovery.replicas");
         // Quarkus writes 1 if the application has set nothing.
         if (Objects.requireNonNullElse(spec.getReplicas(), 1) == 1
-                && !PodSettings.isWritten(workload.config().getConfigValue("quarkus." + target + ".replicas"))) {
+                && !workload.hasSetting("replicas")) {
             spec.setReplicas(Math.max(usual, founders.orElse(usual)));
         }
         int replicas = spec.getReplicas();

@@ -20,9 +20,10 @@ final class Generated {
     /** @param properties those of {@code application.properties} */
     static List<HasMetadata> decorated(Map<String, String> properties, HasMetadata... items) {
         KubernetesListBuilder list = new KubernetesListBuilder().withItems(items);
-        ApplicationWorkload shop = new ApplicationWorkload("shop", new SmallRyeConfigBuilder().addDefaultInterceptors()
-                .withSources(new PropertiesConfigSource(properties, "application.properties", 250)).build());
-        new StatefulSetDecorator("kubernetes", shop).visit(list);
+        ApplicationWorkload shop = new ApplicationWorkload("shop", "kubernetes", true,
+                new SmallRyeConfigBuilder().addDefaultInterceptors()
+                        .withSources(new PropertiesConfigSource(properties, "application.properties", 250)).build());
+        new StatefulSetDecorator(shop, new FragmentDecorator(shop)).visit(list);
         new ReadinessDecorator(shop, ReadinessEndpoints.of("/q/health/ready", shop.config())).visit(list);
         new FollowerDecorator(shop).visit(list);
         new InitJobDecorator(shop).visit(list);

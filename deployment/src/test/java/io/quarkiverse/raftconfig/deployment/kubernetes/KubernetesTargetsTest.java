@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.logging.Level;
@@ -96,15 +94,18 @@ class KubernetesTargetsTest {
         // when the build generates them
         PodSpec generated = pod("kubernetes");
 
-        // then only the image, and how ports are named, are different
+        // then only the image, how ports are named, and the timeouts of the probes are different
         Container container = written.getContainers().get(0);
         assertThat(generated.getContainers().get(0).getEnv()).containsExactlyInAnyOrderElementsOf(container.getEnv());
         assertThat(new PodSpecBuilder(generated).editFirstContainer()
                 .withEnv(container.getEnv()).withImage(container.getImage()).withImagePullPolicy(null)
                 .withPorts(container.getPorts())
-                .editStartupProbe().withHttpGet(container.getStartupProbe().getHttpGet()).endStartupProbe()
-                .editReadinessProbe().withHttpGet(container.getReadinessProbe().getHttpGet()).endReadinessProbe()
-                .editLivenessProbe().withHttpGet(container.getLivenessProbe().getHttpGet()).endLivenessProbe()
+                .editStartupProbe().withHttpGet(container.getStartupProbe().getHttpGet())
+                .withTimeoutSeconds(container.getStartupProbe().getTimeoutSeconds()).endStartupProbe()
+                .editReadinessProbe().withHttpGet(container.getReadinessProbe().getHttpGet())
+                .withTimeoutSeconds(container.getReadinessProbe().getTimeoutSeconds()).endReadinessProbe()
+                .editLivenessProbe().withHttpGet(container.getLivenessProbe().getHttpGet())
+                .withTimeoutSeconds(container.getLivenessProbe().getTimeoutSeconds()).endLivenessProbe()
                 .endContainer().build()).isEqualTo(written);
     }
 
@@ -130,7 +131,7 @@ class KubernetesTargetsTest {
 
         // and only the other times of the probe are those of k8s/
         assertThat(container.getReadinessProbe().getPeriodSeconds()).isEqualTo(7);
-        assertThat(container.getReadinessProbe().getTimeoutSeconds()).isEqualTo(2);
+        assertThat(container.getReadinessProbe().getFailureThreshold()).isEqualTo(2);
 
         // and a restart waits for that probe
         assertThat(container.getEnv()).contains(new EnvVar("QUARKUS_RAFT_CONFIG_RESTART_SUPERVISED", "true", null),
@@ -160,6 +161,11 @@ class KubernetesTargetsTest {
                 .contains("minikube.yml", "use kubernetes.yml");
     }
 
+    @Test
+    void theDeploymentOfQuarkusIsNotTakenForAFragment() {
+        assertThat(FragmentBuild.logged(built, Level.WARNING)).noneMatch(it -> it.contains("src/main/kubernetes"));
+    }
+
     private PodSpec pod(String target) throws IOException {
         return set(manifest(target)).getSpec().getTemplate().getSpec();
     }
@@ -168,11 +174,7 @@ class KubernetesTargetsTest {
         return resources.stream().filter(StatefulSet.class::isInstance).map(StatefulSet.class::cast).findFirst().orElseThrow();
     }
 
-    @SuppressWarnings("deprecation") // the only reader of several documents without a client
-    private List<HasMetadata> manifest(String target) throws IOException {
-        try (InputStream in = Files.newInputStream(built.getBuildDir().resolve("kubernetes/" + target + ".yml"))) {
-            Object read = Serialization.unmarshal(in);
-            return ((Collection<?>) read).stream().map(HasMetadata.class::cast).toList();
-        }
+    private List<HasMetadata> manifest(String target) {
+        return FragmentBuild.manifest(built, target);
     }
 }

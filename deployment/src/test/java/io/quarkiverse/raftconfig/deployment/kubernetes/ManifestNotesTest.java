@@ -15,18 +15,19 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 
 /** The build names what it imposes on a generated pod, and nothing that the application has chosen. */
 class ManifestNotesTest {
-    private static final ApplicationWorkload SHOP = new ApplicationWorkload("shop", new SmallRyeConfigBuilder().build());
+    private static final ApplicationWorkload SHOP = new ApplicationWorkload("shop", "kubernetes", true,
+            new SmallRyeConfigBuilder().build());
 
     @Test
     void namesTheSecretAndEachLimitWithTheWayToChangeIt() throws IOException {
         PodSpec pod = new PodSpecBuilder().addNewContainer().withName("shop").endContainer().build();
-        ManifestNotes notes = new ManifestNotes("kubernetes", SHOP, pod);
+        ManifestNotes notes = new ManifestNotes(SHOP, pod);
 
         pod.setContainers(complete().getContainers());
         pod.setSecurityContext(complete().getSecurityContext());
         pod.setVolumes(complete().getVolumes());
 
-        assertThat(notes.describe()).contains("kubectl create secret generic shop-peers", "secrets-key=", "admin-password=",
+        assertThat(notes.describe(null)).contains("kubectl create secret generic shop-peers", "secrets-key=", "admin-password=",
                 "user 1001", "quarkus.kubernetes.security-context.run-as-user", "read-only",
                 "src/main/kubernetes/kubernetes.yml",
                 "/tmp holds at most 64Mi", "quarkus.kubernetes.mounts.scratch.path=/tmp");
@@ -34,7 +35,7 @@ class ManifestNotesTest {
 
     @Test
     void isSilentAboutWhatTheApplicationHasWritten() throws IOException {
-        assertThat(new ManifestNotes("kubernetes", SHOP, complete()).describe()).hasLineCount(1);
+        assertThat(new ManifestNotes(SHOP, complete()).describe(null)).hasLineCount(1);
     }
 
     private static PodSpec complete() throws IOException {

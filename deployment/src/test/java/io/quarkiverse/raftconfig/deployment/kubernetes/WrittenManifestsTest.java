@@ -169,6 +169,29 @@ class WrittenManifestsTest {
                 .hasMessageContainingAll("3 replicas", "discovery.replicas is 5");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            autoscaling/v1        | HorizontalPodAutoscaler | scaleTargetRef: {kind: Deployment, name: shop} | true
+            keda.sh/v1alpha1      | ScaledObject            | scaleTargetRef: {name: shop}                   | true
+            autoscaling.k8s.io/v1 | VerticalPodAutoscaler   | targetRef: {kind: Deployment, name: shop}      | true
+            autoscaling/v2        | HorizontalPodAutoscaler | scaleTargetRef: {kind: Deployment, name: db}   | false
+            """)
+    void autoscalersOfTheApplicationNameTheStatefulSet(String version, String kind, String target, boolean isOwn) {
+        HasMetadata autoscaler = Serialization.unmarshal(
+                "apiVersion: %s\nkind: %s\nmetadata: {name: scale}\nspec: {%s}".formatted(version, kind, target),
+                HasMetadata.class);
+
+        assertThat(decorated(autoscaler, set())).filteredOn(it -> it.getKind().equals(kind)).singleElement()
+                .extracting(it -> Serialization.asYaml(it).contains("StatefulSet")).isEqualTo(isOwn);
+    }
+
+    @Test
+    void aStartupProbeThatRunsMoreOftenWaitsAsLong() {
+        assertThat(pod(decorated(Map.of("quarkus.kubernetes.startup-probe.period", "2s"),
+                set("", "", "startupProbe: {periodSeconds: 2, failureThreshold: 3}"))).getContainers().get(0).getStartupProbe()
+                .getFailureThreshold()).isEqualTo(360);
+    }
+
     @Test
     void otherFieldsStay() {
         List<HasMetadata> manifest = decorated(

@@ -1,0 +1,136 @@
+package io.quarkiverse.raftconfig.deployment.kubernetes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
+import io.fabric8.kubernetes.api.model.apps.DeploymentSpecBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+
+/**
+ * Turns a Deployment in {@code src/main/kubernetes} into the beginning of the StatefulSet. Earlier builds have dropped it, and
+ * their stores must remain updatable. So it changes neither the selector, nor the claims, nor the voters and their secrets.
+ */
+final class DeploymentFragment {
+    private static final Logger LOG = Logger.getLogger("io.quarkiverse.raftconfig");
+    private static final Pattern VARIABLE_OF_THE_STORE = Pattern
+            .compile("QUARKUS_RAFT_CONFIG_(NODE_ID|MEMBERS|JOIN|FOLLOW|DATA_DIR|VOTERS|(DISCOVERY|PEER|SECRETS)_.*)");
+    private static final String CLAIM = "data";
+    private static final String CLAIM_PATH = "/var/lib/raft-config";
+    private static final int FOUNDERS = 3;
+
+    private final ApplicationWorkload workload;
+    private final Deployment deployment;
+    private final List<String> differences = new ArrayList<>();
+
+    DeploymentFragment(ApplicationWorkload workload, Deployment deployment) {
+        this.workload = workload;
+        this.deployment = deployment;
+    }
+
+    /** False for the Deployment with which Quarkus begins if the application has written none. */
+    static boolean isWritten(Deployment deployment) {
+        PodTemplateSpec template = deployment.getSpec() == null ? null : deployment.getSpec().getTemplate();
+        if (template == null || template.getSpec() == null || template.getSpec().getContainers().isEmpty()) {
+            return true;
+        }
+        Container first = template.getSpec().getContainers().get(0);
+        Container generated = new ContainerBuilder().withName(first.getName()).withImage(first.getImage())
+                .withImagePullPolicy("IfNotPresent").addNewEnv().withName("KUBERNETES_NAMESPACE").withNewValueFrom()
+                .withNewFieldRef(null, "metadata.namespace").endValueFrom().endEnv().build();
+        return !template.getSpec().equals(new PodSpecBuilder().withContainers(generated).build());
+    }
+
+    /** Logs what it can't keep. */
+    StatefulSet toStatefulSet() {
+        DeploymentSpec spec = Objects.requireNonNullElseGet(deployment.getSpec(), DeploymentSpec::new);
+        PodTemplateSpec template = spec.getTemplate();
+        if (template != null && template.getSpec() != null) {
+            template.getSpec().getContainers().stream().filter(it -> workload.name().equals(it.getName()))
+                    .forEach(this::leaveStoreAlone);
+            Stream.of(CLAIM, "raft-config-" + CLAIM).forEach(it -> renameVolume(template.getSpec(), it));
+        }
+        StatefulSet set = new StatefulSetBuilder().withNewMetadata().withName(workload.name())
+                .withLabels(deployment.getMetadata().getLabels()).withAnnotations(deployment.getMetadata().getAnnotations())
+                .endMetadata().withNewSpec().withTemplate(template).withReplicas(replicas(spec))
+                .withRevisionHistoryLimit(spec.getRevisionHistoryLimit()).endSpec().build();
+        noteOtherFields(spec);
+        if (!differences.isEmpty()) {
+            LOG.warnf("The Deployment %s in src/main/kubernetes becomes the StatefulSet of the members, except that:%n  - %s%n"
+                    + "To decide these yourself, write it with kind: StatefulSet. But a store that already runs can't get "
+                    + "another selector or other claims.", workload.name(), String.join("\n  - ", differences));
+        }
+        return set;
+    }
+
+    private void leaveStoreAlone(Container container) {
+        for (EnvVar variable : List.copyOf(container.getEnv())) {
+            if (VARIABLE_OF_THE_STORE.matcher(String.valueOf(variable.getName())).matches()) {
+                container.getEnv().remove(variable);
+                differences.add("the variable " + variable.getName() + " is left out");
+            }
+        }
+        for (VolumeMount mount : List.copyOf(container.getVolumeMounts())) {
+            if ((mount.getMountPath() + "/").startsWith(CLAIM_PATH + "/")) {
+                container.getVolumeMounts().remove(mount);
+                differences.add("the mount at " + mount.getMountPath() + " is left out");
+            }
+        }
+    }
+
+    /** A claim template would replace a volume with the same name. */
+    private void renameVolume(PodSpec pod, String name) {
+        String other = "app-" + name;
+        pod.getVolumes().stream().filter(it -> name.equals(it.getName())).forEach(volume -> {
+            volume.setName(other);
+            differences.add("the volume " + name + " is called " + other);
+        });
+        Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
+                .flatMap(it -> it.getVolumeMounts().stream()).filter(it -> name.equals(it.getName()))
+                .filter(it -> pod.getVolumes().stream().anyMatch(volume -> other.equals(volume.getName())))
+                .forEach(it -> it.setName(other));
+    }
+
+    /** More replicas than founders only add learners. Fewer would change the voters. */
+    private @Nullable Integer replicas(DeploymentSpec spec) {
+        Integer written = spec.getReplicas();
+        if (written == null || workload.hasSetting("replicas")) {
+            return null;
+        }
+        int founders = new PodSettings(new Container(), workload.config()).number("discovery.replicas").orElse(FOUNDERS);
+        if (written >= Math.max(founders, FOUNDERS)) {
+            return written;
+        }
+        differences.add(
+                "spec.replicas is left out, because it is below the voters. For fewer, set " + workload.setting("replicas"));
+        return null;
+    }
+
+    private void noteOtherFields(DeploymentSpec spec) {
+        DeploymentSpec rest = new DeploymentSpecBuilder(spec).withTemplate(null).withReplicas(null)
+                .withRevisionHistoryLimit(null).build();
+        new KubernetesSerialization().convertValue(rest, JsonNode.class).fieldNames()
+                .forEachRemaining(it -> differences.add("spec." + it + " is left out"));
+        if (deployment.getMetadata().getNamespace() != null && !workload.hasSetting("namespace")) {
+            differences.add("metadata.namespace is left out. Set " + workload.setting("namespace") + " instead");
+        }
+    }
+}
