@@ -132,11 +132,13 @@
 
     <profiles>
         <profile>
-            <!-- Applications for KubernetesIT and KubernetesStoreIT. -->
+            <!-- Applications for the tests on Kubernetes. -->
             <id>kubernetes</id>
             <modules>
                 <module>ledger</module>
                 <module>payments</module>
+                <module>before-move</module>
+                <module>after-move</module>
             </modules>
         </profile>
         <profile>
@@ -186,6 +188,8 @@
             <modules>
                 <module>ledger</module>
                 <module>payments</module>
+                <module>before-move</module>
+                <module>after-move</module>
                 <module>spring-boot</module>
                 <module>plain-quarkus</module>
                 <module>postgresql</module>

@@ -330,6 +330,19 @@
                 </dependency>
                 <dependency>
                     <groupId>io.quarkiverse.raftconfig</groupId>
+                    <artifactId>quarkus-raft-config-it-after-move</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>provided</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.quarkiverse.raftconfig</groupId>
                     <artifactId>quarkus-raft-config-it-ledger</artifactId>
                     <version>${project.version}</version>
                     <type>pom</type>

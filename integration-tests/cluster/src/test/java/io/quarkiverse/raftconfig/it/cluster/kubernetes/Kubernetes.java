@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -77,6 +78,16 @@ final class Kubernetes implements AutoCloseable {
         return file("generated.yaml", Files.readString(target.resolve("kubernetes/kubernetes.yml"))
                 .replaceAll("image: .*/shop:.*", "image: " + image)
                 .replace("imagePullPolicy: Always", "imagePullPolicy: IfNotPresent"));
+    }
+
+    /** An overlay of Kustomize that renames all resources of {@code base}, a file or a directory in {@link #directory}. */
+    Path withSuffix(Path base, String suffix) throws IOException {
+        Path overlay = Files.createDirectories(directory.resolve("overlay"));
+        Path resource = Files.isDirectory(base) ? base
+                : Files.copy(base, overlay.resolve("base.yaml"), StandardCopyOption.REPLACE_EXISTING);
+        Files.writeString(overlay.resolve("kustomization.yaml"),
+                "nameSuffix: " + suffix + "\nresources: [" + overlay.relativize(resource) + "]\n");
+        return overlay;
     }
 
     /** As a drain does. Fails if a disruption budget forbids it. */

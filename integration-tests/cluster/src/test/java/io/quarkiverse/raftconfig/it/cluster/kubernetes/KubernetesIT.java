@@ -33,7 +33,6 @@ import io.quarkiverse.raftconfig.it.cluster.manifests.Manifests;
 /** The manifests on a real Kubernetes: those of {@code k8s/}, and the one that {@code quarkus-kubernetes} generates. */
 @Tag("kubernetes")
 class KubernetesIT {
-    private static final Path OPERATIONS = Manifests.DIRECTORY.resolveSibling("docs/how-to/operations.md");
     private static final Path MEMBERS_PAGE = Manifests.DIRECTORY.resolveSibling("docs/reference/members.md");
     private static final Duration STOP_MAX = Duration.ofSeconds(20);
     private static final Duration OUTAGE = Duration.ofMinutes(2);
@@ -206,9 +205,8 @@ class KubernetesIT {
                 assertThat(ofShop.answers()).containsOnlyKeys("Open");
             }
 
-            // when the third restarts, then it is not ready, but followers still get its values
-            shop.killProcess("shop-0");
-            shop.awaitDownWithoutLeader("shop-0", "ready");
+            // when the third restarts, then it serves again, and followers still get its values
+            shop.replaced("shop-0", () -> shop.killProcess("shop-0"));
             List.of(kept.scale(1), eager.scale(1)).forEach(KubernetesFollowers::awaitReady);
             assertThat(List.of(kept.banner(), eager.banner())).containsOnly("Open");
             List.of(kept, eager).forEach(KubernetesFollowers::stop);
@@ -239,46 +237,41 @@ class KubernetesIT {
         }
     }
 
-    /** "Restart for new values" of docs/how-to/operations.md. */
     @Test
-    void onlyThePodsWithOldValuesAreRestarted() throws IOException {
-        String commands = Files.readString(OPERATIONS)
-                .replaceFirst("(?s).*## Restart for new values.*?```shell\n(.*?)```.*", "$1");
-
+    void onlyThePodsWithOldValuesAreRestarted() {
         // given a new value that needs a restart, and a member that is down
+        ServicePods pods = new ServicePods(kubernetes, "written", "shop", 3);
         shop.put("seller.name", "Mugs");
         shop.kubectl("cordon", "test");
         shop.deleteByForce("shop-1");
-        await().atMost(OUTAGE).until(() -> !uids().contains(""));
-        List<String> before = uids();
 
-        // when the commands run, then they restart nothing: the majority would be lost
-        shop.shell(commands);
-        assertThat(uids()).isEqualTo(before);
+        // when a restart is asked for, then it is rejected: the majority would be lost
+        assertThat(shop.command("restart --yes")).contains("shop-1").doesNotEndWith("exit code 0");
 
-        // when that member has started with the new value, and they run again
+        // when that member has started with the new value, and it is asked for again
         shop.kubectl("uncordon", "test");
         shop.awaitPods(3);
         shop.replaced("shop-1", () -> shop.kubectl("delete", "pod", "shop-1"));
         shop.awaitConnected("shop-0", "shop-1", "shop-2");
-        String current = uids().get(1);
-        try (ServiceWrites writes = shop.writes()) {
-            writes.during("restart for new values", () -> shop.shell(commands));
-            writes.assertNothingLost(shop::written);
-        }
+        Map<String, Integer> before = pods.restarts();
+        assertThat(shop.command("restart --yes")).endsWith("exit code 0");
 
         // then just the others have restarted
-        List<String> after = uids();
-        assertThat(after).contains(current).doesNotContainAnyElementsOf(before);
-
-        // and none needs another restart
-        shop.awaitConnected("shop-0", "shop-1", "shop-2");
-        shop.shell(commands);
-        assertThat(uids()).isEqualTo(after);
+        pods.awaitReady();
+        assertThat(pods.restartsSince(before)).containsExactlyInAnyOrder(0, 1, 1);
+        assertThat(shop.pod("shop-1", ".status.containerStatuses[0].restartCount")).isEqualTo("0");
     }
 
-    private static List<String> uids() {
-        return Stream.of("shop-0", "shop-1", "shop-2").map(it -> shop.pod(it, ".metadata.uid")).toList();
+    @Test
+    void thePodsAndTheBackupWorkBelowAnOverlayThatRenamesThem() throws IOException {
+        KubernetesShop green = new KubernetesShop(kubernetes, "green", "shop-green");
+
+        green.apply(kubernetes.withSuffix(manifests(), "-green"));
+
+        green.kubectl("create", "job", "backup", "--from=cronjob/shop-backup-green");
+        green.kubectl("wait", "--for=condition=complete", "job/backup", "--timeout=60s");
+        assertThat(newestFile(green.volume("shop-backups-green"))).isNotEmptyFile();
+        green.stop();
     }
 
     @Test

@@ -126,9 +126,7 @@ class KubernetesRestartIT {
     }
 
     private static void assertNoFailureSince(Map<String, Integer> before, ServiceReads reads) {
-        Map<String, Integer> answers = reads.answers();
-        before.forEach((answer, count) -> answers.merge(answer, -count, Integer::sum));
-        answers.values().removeIf(it -> it == 0);
+        Map<String, Integer> answers = reads.answersSince(before);
         System.out.println("answers before the first value: " + before + ", and since: " + answers);
         assertThat(answers).containsOnlyKeys(DEPLOYED, GOOD);
     }
@@ -164,7 +162,7 @@ class KubernetesRestartIT {
                     long begunAt = System.nanoTime();
                     event.run();
                     double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
-                    KubernetesShop.print("%s (load %.1f): all pods are ready".formatted(what, load), begunAt);
+                    KubernetesShop.print(what + " (load " + Math.round(load) + "): all pods are ready", begunAt);
                 });
                 return writes.failures();
             }

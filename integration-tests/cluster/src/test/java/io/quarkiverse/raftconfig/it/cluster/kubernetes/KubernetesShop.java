@@ -2,11 +2,13 @@ package io.quarkiverse.raftconfig.it.cluster.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import java.util.TreeMap;
 import org.awaitility.Awaitility;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
+import io.quarkiverse.raftconfig.it.cluster.manifests.Manifests;
 import io.restassured.path.json.JsonPath;
 
 /** The shop in a namespace of a {@link Kubernetes}, where only pods that meet the standard "restricted" are accepted. */
@@ -24,10 +27,17 @@ final class KubernetesShop {
 
     private final Kubernetes kubernetes;
     private final String namespace;
-    private final String adminPassword = Cluster.secret();
+    private String adminPassword = Cluster.secret();
+    /** Of the StatefulSet and its Service. */
+    private final String name;
     private boolean logsIn;
 
     KubernetesShop(Kubernetes kubernetes, String namespace) {
+        this(kubernetes, namespace, "shop");
+    }
+
+    KubernetesShop(Kubernetes kubernetes, String namespace, String name) {
+        this.name = name;
         this.kubernetes = kubernetes;
         this.namespace = namespace;
         kubectl("create", "namespace", namespace);
@@ -62,7 +72,7 @@ final class KubernetesShop {
     }
 
     void awaitReady() {
-        kubectl("rollout", "status", "statefulset/shop", "--timeout=" + PATIENCE.toSeconds() + "s");
+        kubectl("rollout", "status", "statefulset/" + name, "--timeout=" + PATIENCE.toSeconds() + "s");
     }
 
     ServiceWrites writes() {
@@ -74,7 +84,7 @@ final class KubernetesShop {
     }
 
     private String service() {
-        return service("shop");
+        return service(name);
     }
 
     /** The address of a Service of this namespace. */
@@ -104,8 +114,20 @@ final class KubernetesShop {
 
     /** Tries a write once, and returns the body of the response. */
     String tryToPut(String name, String value) {
-        return kubernetes.run("curl", "-sS", "-X", "PUT", "-H", "Content-Type: text/plain", "-d", value,
+        return kubernetes.run("curl", "-sS", "-H", logsIn ? "Authorization: " + basic() : "Authorization:", "-X", "PUT", "-H",
+                "Content-Type: text/plain", "-d", value,
                 "http://" + service() + API + "properties/" + name);
+    }
+
+    private String basic() {
+        return "Basic " + Base64.getEncoder().encodeToString(("admin:" + adminPassword).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Takes the password from a Secret that a page of the documentation has created anew. */
+    void logInBySecret() {
+        adminPassword = kubectl("get", "secret", "shop-peers", "-o",
+                "go-template={{index .data \"admin-password\" | base64decode}}");
+        logsIn = true;
     }
 
     /** Waits until the check at {@code /q/health/<path>} of this pod is down, because the pod knows no leader. */
@@ -140,17 +162,25 @@ final class KubernetesShop {
 
     /** One pod after the other. */
     void restart() {
-        kubectl("rollout", "restart", "statefulset/shop");
+        kubectl("rollout", "restart", "statefulset/" + name);
         awaitReady();
     }
 
-    /** Runs commands of the documentation, which find the HTTP API at {@code $API}. Ignores whether they succeed. */
+    /** Runs commands of the documentation in the directory of the cluster. Fails if one of them does. */
     void shell(String commands) {
-        System.out.print(kubernetes.run("sh", "-c", """
-                API=http://%s/raft-config/v1
+        System.out.print(kubernetes.run("sh", "-ec", """
+                cd '%s'
                 kubectl() { command kubectl --namespace=%s "$@"; }
-                %s
-                true""".formatted(service(), namespace, commands)));
+                %s""".formatted(kubernetes.directory(), namespace, commands)));
+    }
+
+    /** Runs the real command. Returns its output, and then its exit code. */
+    String command(String arguments) {
+        String output = kubernetes.run("env", "RAFT_CONFIG_STORE=http://" + service(), "sh", "-c",
+                "timeout 900 \"$0\" " + arguments + " < /dev/null; echo exit code $?",
+                Manifests.DIRECTORY.resolveSibling("cli/raft-config").toString());
+        System.out.print(output);
+        return output.strip();
     }
 
     /** {@code kill -9} of the process in the container. */
@@ -178,7 +208,7 @@ final class KubernetesShop {
     }
 
     void scale(int replicas) {
-        kubectl("scale", "statefulset/shop", "--replicas=" + replicas);
+        kubectl("scale", "statefulset/" + name, "--replicas=" + replicas);
     }
 
     /** Waits until so many pods are ready, and no others are left. */

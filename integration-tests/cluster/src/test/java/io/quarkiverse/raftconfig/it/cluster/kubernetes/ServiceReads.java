@@ -59,6 +59,21 @@ final class ServiceReads implements AutoCloseable {
         return new TreeMap<>(answers);
     }
 
+    /** Without the answers that {@code before} has counted. */
+    Map<String, Integer> answersSince(Map<String, Integer> before) {
+        Map<String, Integer> since = answers();
+        before.forEach((answer, count) -> since.merge(answer, -count, Integer::sum));
+        since.values().removeIf(it -> it == 0);
+        return since;
+    }
+
+    /** Waits for the requests of that time. */
+    Map<String, Integer> answersAfter(Duration duration) {
+        during(duration, () -> {
+        });
+        return answers();
+    }
+
     /** Runs {@code event}, and returns when the requests of at least {@code duration} have ended since it began. */
     void during(Duration duration, Runnable event) {
         long end = count() + duration.dividedBy(interval);

@@ -1,0 +1,2 @@
+/** A service that was not written for the extension. */
+package org.acme.shop;
