@@ -16,6 +16,7 @@ spec:
       priorityClassName: high
       volumes:
         - {name: data, configMap: {name: catalog}}
+        - {name: uploads, persistentVolumeClaim: {claimName: uploads}}
       containers:
         - name: proxy
           image: registry.example.com/proxy:1
@@ -23,6 +24,7 @@ spec:
         - name: shop
           env:
             - {name: REGION, value: eu}
+            - {name: QUARKUS_RAFT_CONFIG_SHUTDOWN_MAJORITY_TIMEOUT, value: "${FOR_ENVSUBST}"}
             - {name: QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS, value: "5"}
             - {name: QUARKUS_RAFT_CONFIG_DATA_DIR, value: /tmp/node}
           volumeMounts: [{name: data, mountPath: /catalog}]

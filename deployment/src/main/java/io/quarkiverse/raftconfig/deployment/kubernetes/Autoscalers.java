@@ -48,7 +48,7 @@ record Autoscalers(ApplicationWorkload workload) {
         return JSON.convertValue(tree, autoscaler.getClass());
     }
 
-    /** KEDA takes a target without a kind for a Deployment. */
+    /** In KEDA, the default kind is Deployment. */
     private boolean isApplication(JsonNode target) {
         return target.path("name").asText().equals(workload.name())
                 && List.of("Deployment", "StatefulSet").contains(target.path("kind").asText("Deployment"));

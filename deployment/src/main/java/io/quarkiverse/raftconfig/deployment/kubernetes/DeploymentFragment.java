@@ -7,7 +7,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.jboss.logging.Logger;
-import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
@@ -35,7 +34,6 @@ final class DeploymentFragment {
             .compile("QUARKUS_RAFT_CONFIG_(NODE_ID|MEMBERS|JOIN|FOLLOW|DATA_DIR|VOTERS|(DISCOVERY|PEER|SECRETS)_.*)");
     private static final String CLAIM = "data";
     private static final String CLAIM_PATH = "/var/lib/raft-config";
-    private static final int FOUNDERS = 3;
 
     private final ApplicationWorkload workload;
     private final Deployment deployment;
@@ -63,25 +61,34 @@ final class DeploymentFragment {
     StatefulSet toStatefulSet() {
         DeploymentSpec spec = Objects.requireNonNullElseGet(deployment.getSpec(), DeploymentSpec::new);
         PodTemplateSpec template = spec.getTemplate();
-        if (template != null && template.getSpec() != null) {
+        boolean follows = new PodSettings(new Container(), workload.config()).follows();
+        if (template != null && template.getSpec() != null && !follows) {
+            warnOfSharedClaims(template.getSpec());
             template.getSpec().getContainers().stream().filter(it -> workload.name().equals(it.getName()))
-                    .forEach(this::leaveStoreAlone);
+                    .forEach(this::removeStoreSettings);
             Stream.of(CLAIM, "raft-config-" + CLAIM).forEach(it -> renameVolume(template.getSpec(), it));
         }
         StatefulSet set = new StatefulSetBuilder().withNewMetadata().withName(workload.name())
                 .withLabels(deployment.getMetadata().getLabels()).withAnnotations(deployment.getMetadata().getAnnotations())
-                .endMetadata().withNewSpec().withTemplate(template).withReplicas(replicas(spec))
+                .endMetadata().withNewSpec().withNewSelector().endSelector().withTemplate(template)
                 .withRevisionHistoryLimit(spec.getRevisionHistoryLimit()).endSpec().build();
         noteOtherFields(spec);
         if (!differences.isEmpty()) {
-            LOG.warnf("The Deployment %s in src/main/kubernetes becomes the StatefulSet of the members, except that:%n  - %s%n"
+            LOG.warnf("The Deployment %s in src/main/kubernetes becomes a StatefulSet, except that:%n  - %s%n"
                     + "To decide these yourself, write it with kind: StatefulSet. But a store that already runs can't get "
                     + "another selector or other claims.", workload.name(), String.join("\n  - ", differences));
         }
         return set;
     }
 
-    private void leaveStoreAlone(Container container) {
+    private static void warnOfSharedClaims(PodSpec pod) {
+        pod.getVolumes().stream().filter(it -> it.getPersistentVolumeClaim() != null)
+                .forEach(it -> LOG.warnf("All members mount the claim %s. Unless it is ReadWriteMany or ReadOnlyMany, those on "
+                        + "other machines don't start. For a volume in each pod, write a StatefulSet with "
+                        + "volumeClaimTemplates", it.getPersistentVolumeClaim().getClaimName()));
+    }
+
+    private void removeStoreSettings(Container container) {
         for (EnvVar variable : List.copyOf(container.getEnv())) {
             if (VARIABLE_OF_THE_STORE.matcher(String.valueOf(variable.getName())).matches()) {
                 container.getEnv().remove(variable);
@@ -101,27 +108,15 @@ final class DeploymentFragment {
         String other = "app-" + name;
         pod.getVolumes().stream().filter(it -> name.equals(it.getName())).forEach(volume -> {
             volume.setName(other);
-            differences.add("the volume " + name + " is called " + other);
+            String mount = "mounts." + name + ".path";
+            differences.add("the volume " + name + " is called " + other + (workload.hasSetting(mount)
+                    ? ". Rename it in " + workload.setting(mount) + " too, or that path gets an empty volume"
+                    : ""));
         });
         Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
                 .flatMap(it -> it.getVolumeMounts().stream()).filter(it -> name.equals(it.getName()))
                 .filter(it -> pod.getVolumes().stream().anyMatch(volume -> other.equals(volume.getName())))
                 .forEach(it -> it.setName(other));
-    }
-
-    /** More replicas than founders only add learners. Fewer would change the voters. */
-    private @Nullable Integer replicas(DeploymentSpec spec) {
-        Integer written = spec.getReplicas();
-        if (written == null || workload.hasSetting("replicas")) {
-            return null;
-        }
-        int founders = new PodSettings(new Container(), workload.config()).number("discovery.replicas").orElse(FOUNDERS);
-        if (written >= Math.max(founders, FOUNDERS)) {
-            return written;
-        }
-        differences.add(
-                "spec.replicas is left out, because it is below the voters. For fewer, set " + workload.setting("replicas"));
-        return null;
     }
 
     private void noteOtherFields(DeploymentSpec spec) {

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.deployment.kubernetes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 import org.jboss.logging.Logger;
@@ -30,6 +31,7 @@ final class FragmentDecorator extends Decorator<KubernetesListBuilder> {
 
     private final ApplicationWorkload workload;
     private final Map<String, ObjectMeta> claims = new TreeMap<>();
+    private @Nullable Integer replicas;
 
     FragmentDecorator(ApplicationWorkload workload) {
         this.workload = workload;
@@ -48,11 +50,17 @@ final class FragmentDecorator extends Decorator<KubernetesListBuilder> {
         StatefulSet set = workload.statefulSet(items).orElse(null);
         Deployment deployment = items.stream().filter(it -> it instanceof Deployment && workload.owns(it))
                 .map(Deployment.class::cast).filter(DeploymentFragment::isWritten).findFirst().orElse(null);
+        if (deployment != null) {
+            // Quarkus leaves it in openshift.yml.
+            items.remove(deployment);
+            list.withItems(items);
+        }
         if (deployment != null && set != null) {
             LOG.warnf("The Deployment %s in src/main/kubernetes is ignored, because a StatefulSet there has the same name. "
                     + "Move what you need into that StatefulSet", workload.name());
         } else if (deployment != null) {
             set = new DeploymentFragment(workload, deployment).toStatefulSet();
+            replicas = deployment.getSpec() == null ? null : deployment.getSpec().getReplicas();
             list.addToItems(set);
         }
         if (set != null && set.getSpec() != null) {
@@ -81,6 +89,11 @@ final class FragmentDecorator extends Decorator<KubernetesListBuilder> {
             LOG.warnf("Quarkus replaces the %sProbe in src/main/kubernetes, because the application has health checks. "
                     + "To keep it, describe it with the settings below %s", kind, workload.setting(kind + "-probe"));
         }
+    }
+
+    /** Those of a Deployment that has become the StatefulSet, unless a setting overrides them. */
+    Optional<Integer> replicas() {
+        return Optional.ofNullable(replicas).filter(it -> !workload.hasSetting("replicas"));
     }
 
     /** Kubernetes rejects a release whose claim templates differ from those that run. */

@@ -32,12 +32,12 @@ record MemberProbes(ApplicationWorkload workload, PodSettings settings, Containe
             LOG.warn("The generated Kubernetes manifest has no startup probe, so an update does not wait for the nodes of "
                     + "quarkus-raft-config. Add the extension quarkus-smallrye-health");
         } else {
-            own.setStartupProbe(patient(startup));
+            own.setStartupProbe(startupProbe(startup));
         }
     }
 
     /** Waits longer than the node does. */
-    private Probe patient(Probe own) {
+    private Probe startupProbe(Probe own) {
         Probe usual = wanted.getStartupProbe();
         long timeout = settings.seconds("startup.timeout").orElse(0L);
         long needed = Math.max(timeout + START_SECONDS, (long) usual.getPeriodSeconds() * usual.getFailureThreshold());

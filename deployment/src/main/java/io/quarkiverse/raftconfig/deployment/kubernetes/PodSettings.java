@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.deployment.kubernetes;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,9 +45,13 @@ record PodSettings(Container container, SmallRyeConfig config) {
         return value(name).map(String::strip).filter(it -> it.matches("\\d{1,9}")).map(Integer::valueOf);
     }
 
-    /** Of a duration. Empty also if Kubernetes replaces a part of it. */
+    /** Of a duration. Empty also for a placeholder, which a later tool or Kubernetes replaces. */
     Optional<Long> seconds(String name) {
-        return value(name).filter(it -> !it.contains("$(")).map(it -> DurationConverter.parseDuration(it).toSeconds());
+        try {
+            return value(name).map(DurationConverter::parseDuration).map(Duration::toSeconds);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     Optional<EnvVar> inEnvironment(String name) {

@@ -73,7 +73,9 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
             return;
         }
         items.stream().filter(workload::owns).forEach(StatefulSetDecorator::selectAllVersions);
-        if (!settings(set).follows()) {
+        if (settings(set).follows()) {
+            fragment.replicas().ifPresent(set.getSpec()::setReplicas);
+        } else {
             fragment.restoreClaims(set);
             complete(set, template("statefulset.yaml", StatefulSet.class).getSpec());
             Stream.concat(headlessService(set, items).stream(), budget(set, items).stream()).forEach(it -> {
@@ -144,8 +146,8 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
     private void warnOfOrdinals(StatefulSetSpec spec) {
         int start = spec.getOrdinals() == null ? 0 : Objects.requireNonNullElse(spec.getOrdinals().getStart(), 0);
         if (start > 0) {
-            LOG.warnf("The StatefulSet has ordinals.start: %d, but the pods from %s-0 on found the store. A new store would "
-                    + "wait for that pod forever. Remove ordinals", start, workload.name());
+            LOG.warnf("The StatefulSet has ordinals.start: %d, but a new store needs the pod %s-0, and would "
+                    + "wait for it forever. Remove ordinals", start, workload.name());
         }
     }
 
@@ -157,12 +159,22 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
                 && !workload.hasSetting("replicas")) {
             spec.setReplicas(Math.max(usual, founders.orElse(usual)));
         }
+        fragment.replicas().ifPresent(it -> raiseReplicas(spec, it));
         int replicas = spec.getReplicas();
         if (replicas > 0 && replicas < founders.orElse(0)) {
             throw workload.cannotKeep("it has " + replicas + " replicas, but " + key("discovery.replicas") + " is "
                     + founders.orElseThrow() + ", so they would never form a cluster", "Raise the first or lower the second");
         }
         settings.setDefault("discovery.replicas", String.valueOf(replicas == 0 ? usual : Math.min(replicas, usual)));
+    }
+
+    /** More replicas only add learners. Fewer would change the voters of a store that runs. */
+    private void raiseReplicas(StatefulSetSpec spec, int ofDeployment) {
+        if (ofDeployment < spec.getReplicas()) {
+            LOG.warnf("The StatefulSet has %d replicas, one for each voter, and not the %d of the Deployment in "
+                    + "src/main/kubernetes. For fewer, set %s", spec.getReplicas(), ofDeployment, workload.setting("replicas"));
+        }
+        spec.setReplicas(Math.max(spec.getReplicas(), ofDeployment));
     }
 
     private void completeServiceName(StatefulSetSpec spec, PodSettings settings, String usual) {

@@ -69,11 +69,13 @@ class DeploymentFragmentTest {
     @Test
     void aWarningNamesTheRest() {
         assertThat(FragmentBuild.logged(built, Level.WARNING)).filteredOn(it -> it.contains("The Deployment shop"))
-                .singleElement().asString().contains("spec.selector", "spec.replicas", "spec.strategy", "spec.minReadySeconds",
+                .singleElement().asString().contains("spec.selector", "spec.strategy", "spec.minReadySeconds",
                         "QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS", "QUARKUS_RAFT_CONFIG_DATA_DIR", "app-data",
                         "kind: StatefulSet");
         assertThat(FragmentBuild.logged(built, Level.WARNING))
-                .anySatisfy(it -> assertThat(it).contains("livenessProbe", "quarkus.kubernetes.liveness-probe"));
+                .anySatisfy(it -> assertThat(it).contains("livenessProbe", "quarkus.kubernetes.liveness-probe"))
+                .anySatisfy(it -> assertThat(it).contains("not the 2 of the Deployment", "quarkus.kubernetes.replicas"))
+                .anySatisfy(it -> assertThat(it).contains("claim uploads", "ReadWriteMany"));
     }
 
     @Test

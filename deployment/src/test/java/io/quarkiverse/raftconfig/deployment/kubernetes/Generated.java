@@ -23,7 +23,11 @@ final class Generated {
         ApplicationWorkload shop = new ApplicationWorkload("shop", "kubernetes", true,
                 new SmallRyeConfigBuilder().addDefaultInterceptors()
                         .withSources(new PropertiesConfigSource(properties, "application.properties", 250)).build());
-        new StatefulSetDecorator(shop, new FragmentDecorator(shop)).visit(list);
+        FragmentDecorator fragment = new FragmentDecorator(shop);
+        if (properties.containsKey("quarkus.kubernetes.deployment-kind")) {
+            fragment.visit(list);
+        }
+        new StatefulSetDecorator(shop, fragment).visit(list);
         new ReadinessDecorator(shop, ReadinessEndpoints.of("/q/health/ready", shop.config())).visit(list);
         new FollowerDecorator(shop).visit(list);
         new InitJobDecorator(shop).visit(list);

@@ -18,6 +18,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -183,6 +184,19 @@ class WrittenManifestsTest {
 
         assertThat(decorated(autoscaler, set())).filteredOn(it -> it.getKind().equals(kind)).singleElement()
                 .extracting(it -> Serialization.asYaml(it).contains("StatefulSet")).isEqualTo(isOwn);
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "voters, 3, 7, 7", "voters, 3, 1, 3", "discovery.replicas, 5, 3, 5", "follow, store:7431, 2, 2" })
+    void aDeploymentKeepsItsReplicasUnlessTheVotersNeedMore(String setting, String value, int written, int expected) {
+        Deployment deployment = Serialization.unmarshal("metadata: {name: shop}\nspec: {replicas: " + written
+                + ", template: {metadata: {labels: {team: sales}}, spec: {containers: [{name: shop}]}}}", Deployment.class);
+
+        List<HasMetadata> manifest = decorated(
+                Map.of("quarkus.kubernetes.deployment-kind", "StatefulSet", SETTINGS + setting, value), deployment);
+
+        assertThat(manifest).noneMatch(Deployment.class::isInstance);
+        assertThat(spec(manifest).getReplicas()).isEqualTo(expected);
     }
 
     @Test

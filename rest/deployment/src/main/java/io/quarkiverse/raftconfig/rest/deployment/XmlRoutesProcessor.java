@@ -42,7 +42,7 @@ final class XmlRoutesProcessor {
         if (!changed.isEmpty()) {
             LOG.warn("quarkus-raft-config brings quarkus-rest-jackson, so these routes now use JSON:\n  - "
                     + String.join("\n  - ", changed) + "\nTheir JSON includes fields with @XmlTransient, and a request for XML "
-                    + "may get 406. To keep XML, add @Produces and @Consumes with application/xml. If JSON is meant, add "
+                    + "may get 406. To keep XML, add @Produces and @Consumes with application/xml. If you want JSON, add "
                     + "quarkus-rest-jackson to your own dependencies.");
         }
     }
