@@ -413,12 +413,12 @@ public interface RaftConfigLog extends BasicLogger {
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1252, value = "Node %s is a CLUSTER OF ONE, but it is named like the pod of a Deployment. Each such pod is a "
             + "separate store, and loses its values when it is replaced. Run the application as a StatefulSet, or let it "
-            + "follow a store with quarkus.raft-config.follow. If one store for each pod is meant, confirm this with "
+            + "follow a store with quarkus.raft-config.follow. If you want one store for each pod, confirm this with "
             + "quarkus.raft-config.node-id=a and quarkus.raft-config.members=a=localhost:7420.")
     void aloneInDeployment(String nodeId);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 1251, value = "Node %s can't reach a majority, because the Service %s lists only %d of the %d pods that it "
+    @Message(id = 1251, value = "Node %s can't reach a majority, because the Service %s lists only %d of the %d pods that a majority "
             + "needs. The node is ready with its last known values, of revision %d. Writes fail until you scale the "
             + "StatefulSet up.")
     void scaledDown(String nodeId, String service, long listed, int needed, long revision);

@@ -23,18 +23,25 @@ import io.quarkiverse.raftconfig.runtime.settings.StatefulSetPods;
 record ScaleDownWatch(StatefulSetPods pods, RaftNode node, VertxLoop loop, Runnable onScaledDown) {
 
     private static final int PAUSE_MILLIS = 1_000;
+    /** If all pods start at once, one of them may be listed alone for a moment. */
+    private static final int ANSWERS = 3;
 
     /** Asks until the node has caught up. */
     void start() {
+        askLater(0);
+    }
+
+    /** @param signs how many answers in a row have listed too few pods */
+    private void askLater(int signs) {
         if (!node.caughtUp().toCompletableFuture().isDone()) {
-            NodeEventLoop.unlessStopped(() -> loop.schedule(PAUSE_MILLIS, this::ask));
+            NodeEventLoop.unlessStopped(() -> loop.schedule(PAUSE_MILLIS, () -> ask(signs)));
         }
     }
 
-    private void ask() {
+    private void ask(int signs) {
         Future<List<InetSocketAddress>> own = resolve(pods.ownHost());
         Future<List<InetSocketAddress>> all = resolve(pods.service());
-        own.addListener(first -> all.addListener(second -> answered(addresses(own), addresses(all))));
+        own.addListener(first -> all.addListener(second -> answered(addresses(own), addresses(all), signs)));
     }
 
     private Future<List<InetSocketAddress>> resolve(String host) {
@@ -45,17 +52,19 @@ record ScaleDownWatch(StatefulSetPods pods, RaftNode node, VertxLoop loop, Runna
         return answer.isSuccess() ? answer.getNow().stream().map(InetSocketAddress::getAddress).distinct().toList() : List.of();
     }
 
-    private void answered(List<InetAddress> own, List<InetAddress> all) {
+    private void answered(List<InetAddress> own, List<InetAddress> all, int signs) {
         MemberStatus status = node.status();
         InetAddress self = own.stream().filter(all::contains).findFirst().orElse(null);
         // A pod may have an address of IPv4 and one of IPv6.
         long listed = all.stream().filter(it -> self != null && it.getClass() == self.getClass()).count();
         int needed = status.voters() / 2 + 1;
-        if (self != null && listed < needed && hasValuesToServe(status)) {
+        if (self == null || listed >= needed || !hasValuesToServe(status)) {
+            askLater(0);
+        } else if (signs + 1 < ANSWERS) {
+            askLater(signs + 1);
+        } else {
             RaftConfigLog.LOG.scaledDown(status.nodeName(), pods.service(), listed, needed, status.revision());
             onScaledDown.run();
-        } else {
-            start();
         }
     }
 

@@ -69,7 +69,7 @@ class ScaledPodsIT {
 
     /** Takes as long as the pod needs for several questions to the DNS. */
     private static void assertWriteFails(Replica pod) {
-        Reply reply = pod.putWithin(Duration.ofSeconds(3), BANNER, "Closed");
+        Reply reply = pod.putWithin(Duration.ofSeconds(5), BANNER, "Closed");
         assertThat(reply.body()).contains("no-leader", "lacks its majority", "needs 2 of its 3");
     }
 
