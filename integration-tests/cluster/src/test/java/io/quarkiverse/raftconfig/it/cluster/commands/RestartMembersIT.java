@@ -43,6 +43,8 @@ class RestartMembersIT {
         for (Replica replica : REPLICAS) {
             replica.supervise();
             replica.set("quarkus.raft-config.health.readiness", "once");
+            // A value that needs a restart can't be tried, so it is written without the required trial.
+            replica.set("quarkus.raft-config.names.trial", "seller.currency,catalog.fees.*,shop.discount-percent");
         }
         CLUSTER.start();
     }
@@ -95,6 +97,17 @@ class RestartMembersIT {
             requests.assertNoneFailed();
         }
         assertThat(count(EXIT)).isEqualTo(exitsBefore + 1);
+    }
+
+    @Test
+    void aRestartDoesNotReplaceARequiredTrial() throws IOException {
+        long exitsBefore = count(EXIT);
+
+        String printed = shell.run("raft-config set shop.discount-percent 7 --and seller.name=Mugs --restart").failure(1);
+
+        assertThat(printed).contains("shop.discount-percent", "trial");
+        shell.run("raft-config get seller.name").failure(5);
+        assertThat(count(EXIT)).isEqualTo(exitsBefore);
     }
 
     private static long count(String text) throws IOException {
