@@ -31,6 +31,23 @@
             <plugin>
                 <groupId>io.quarkus</groupId>
                 <artifactId>quarkus-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- As the guide says for the way back. -->
+                        <id>back</id>
+                        <goals>
+                            <goal>build</goal>
+                        </goals>
+                        <configuration>
+                            <properties>
+                                <quarkus.package.output-directory>back/quarkus-app</quarkus.package.output-directory>
+                                <quarkus.kubernetes.output-directory>target/back/kubernetes</quarkus.kubernetes.output-directory>
+                                <quarkus.application.version>4</quarkus.application.version>
+                                <quarkus.kubernetes.add-version-to-label-selectors>false</quarkus.kubernetes.add-version-to-label-selectors>
+                            </properties>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
         </plugins>
     </build>

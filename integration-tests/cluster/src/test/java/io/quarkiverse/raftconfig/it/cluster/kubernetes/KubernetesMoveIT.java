@@ -91,7 +91,7 @@ class KubernetesMoveIT {
 
             // when it takes the way back, then no request fails either
             Map<String, Integer> embedded = reads.answers();
-            build(BEFORE, "before:1");
+            build(BEFORE.resolve("back"), "before:2");
             commands("The way back").forEach(shop::shell);
             reads.answersAfter(AFTERWARDS);
             System.out.println("all answers: " + reads.answers());
