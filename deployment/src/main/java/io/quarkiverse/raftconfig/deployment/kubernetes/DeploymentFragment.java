@@ -52,8 +52,7 @@ final class DeploymentFragment {
         }
         Container first = template.getSpec().getContainers().get(0);
         Container generated = new ContainerBuilder().withName(first.getName()).withImage(first.getImage())
-                .withImagePullPolicy("IfNotPresent").addNewEnv().withName("KUBERNETES_NAMESPACE").withNewValueFrom()
-                .withNewFieldRef(null, "metadata.namespace").endValueFrom().endEnv().build();
+                .withImagePullPolicy("IfNotPresent").withEnv(DeploymentExtras.namespace()).build();
         return !template.getSpec().equals(new PodSpecBuilder().withContainers(generated).build());
     }
 

@@ -73,6 +73,14 @@ final class ManifestNotes {
                     .add("Its root file system is read-only. To change that, write the container's whole securityContext into "
                             + "src/main/kubernetes/" + target + ".yml, as " + GUIDE + " shows.");
         }
+        if (written.getEnableServiceLinks() == null && Boolean.FALSE.equals(pod.getEnableServiceLinks())) {
+            restrictions.add("It gets no variables for other Services, such as DB_SERVICE_HOST. To change that, write "
+                    + "enableServiceLinks: true into its pod in src/main/kubernetes/" + target + ".yml.");
+        }
+        if (written.getAutomountServiceAccountToken() == null && Boolean.FALSE.equals(pod.getAutomountServiceAccountToken())) {
+            restrictions
+                    .add("It gets no token for the API of Kubernetes. To change that, set " + settings + "service-account.");
+        }
         pod.getVolumes().stream().filter(it -> !written.getVolumes().contains(it) && it.getEmptyDir() != null)
                 .forEach(it -> restrictions
                         .add("Its /tmp holds at most " + it.getEmptyDir().getSizeLimit() + ". To remove that limit, set "

@@ -83,6 +83,7 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
                 items.add(it);
             });
         }
+        new DeploymentExtras(workload).addTo(set, items);
         new Autoscalers(workload).retarget(items, voters(settings(set)));
         list.withItems(items);
     }

@@ -96,7 +96,9 @@ class KubernetesTargetsTest {
 
         // then only the image, how ports are named, and the timeouts of the probes are different
         Container container = written.getContainers().get(0);
-        assertThat(generated.getContainers().get(0).getEnv()).containsExactlyInAnyOrderElementsOf(container.getEnv());
+        assertThat(generated.getContainers().get(0).getEnv()).contains(DeploymentExtras.namespace())
+                .filteredOn(it -> !it.equals(DeploymentExtras.namespace()))
+                .containsExactlyInAnyOrderElementsOf(container.getEnv());
         assertThat(new PodSpecBuilder(generated).editFirstContainer()
                 .withEnv(container.getEnv()).withImage(container.getImage()).withImagePullPolicy(null)
                 .withPorts(container.getPorts())

@@ -26,11 +26,14 @@ class ManifestNotesTest {
         pod.setContainers(complete().getContainers());
         pod.setSecurityContext(complete().getSecurityContext());
         pod.setVolumes(complete().getVolumes());
+        pod.setEnableServiceLinks(false);
+        pod.setAutomountServiceAccountToken(false);
 
         assertThat(notes.describe(null)).contains("kubectl create secret generic shop-peers", "secrets-key=", "admin-password=",
                 "user 1001", "quarkus.kubernetes.security-context.run-as-user", "read-only",
                 "src/main/kubernetes/kubernetes.yml",
-                "/tmp holds at most 64Mi", "quarkus.kubernetes.mounts.scratch.path=/tmp");
+                "enableServiceLinks: true", "quarkus.kubernetes.service-account", "/tmp holds at most 64Mi",
+                "quarkus.kubernetes.mounts.scratch.path=/tmp");
     }
 
     @Test

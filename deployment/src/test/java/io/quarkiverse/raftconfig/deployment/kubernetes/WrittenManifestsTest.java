@@ -200,6 +200,18 @@ class WrittenManifestsTest {
     }
 
     @Test
+    void thePodsKeepTheAnnotationsForPrometheusAndTheirNamespace() {
+        Service service = Serialization.unmarshal(
+                "metadata: {name: shop, annotations: {prometheus.io/scrape: 'true', other: x}}\nspec: {}", Service.class);
+
+        List<HasMetadata> manifest = decorated(service, set());
+
+        assertThat(spec(manifest).getTemplate().getMetadata().getAnnotations())
+                .isEqualTo(Map.of("prometheus.io/scrape", "true"));
+        assertThat(variables(manifest)).startsWith("KUBERNETES_NAMESPACE");
+    }
+
+    @Test
     void aStartupProbeThatRunsMoreOftenWaitsAsLong() {
         assertThat(pod(decorated(Map.of("quarkus.kubernetes.startup-probe.period", "2s"),
                 set("", "", "startupProbe: {periodSeconds: 2, failureThreshold: 3}"))).getContainers().get(0).getStartupProbe()

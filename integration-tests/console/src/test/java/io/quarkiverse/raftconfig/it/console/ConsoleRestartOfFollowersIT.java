@@ -2,9 +2,9 @@ package io.quarkiverse.raftconfig.it.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import java.util.Objects;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
 import org.assertj.core.api.Assertions;
@@ -97,7 +97,8 @@ class ConsoleRestartOfFollowersIT {
         Visitor bob = STORE.visitor("bob").open("");
         var state = new AtomicReference<>("running");
         bob.page().route("**/v1/restarts?*", route -> route.fulfill(new Route.FulfillOptions()
-                .setStatus(Objects.requireNonNull(state.get()).equals("forbidden") ? 403 : 200).setBody(STEP.formatted(state.get()))));
+                .setStatus(Objects.requireNonNull(state.get()).equals("forbidden") ? 403 : 200)
+                .setBody(STEP.formatted(state.get()))));
         Map<String, String> ends = Map.of("timed-out", "The restart has timed out", "forbidden", "could not see the end",
                 "of-a-later-version", "The restart has not completed");
 
