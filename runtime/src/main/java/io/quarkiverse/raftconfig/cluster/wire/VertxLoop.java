@@ -1,8 +1,11 @@
 package io.quarkiverse.raftconfig.cluster.wire;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -121,6 +124,16 @@ public final class VertxLoop implements NodeEventLoop, AutoCloseable {
 
     public AddressResolver<InetSocketAddress> names() {
         return dedicated.names().getResolver(netty());
+    }
+
+    /** Completes on the loop, with no address if the name does not resolve. */
+    public CompletionStage<List<InetAddress>> addressesOf(String host) {
+        CompletableFuture<List<InetAddress>> found = new CompletableFuture<>();
+        var answer = names().resolveAll(InetSocketAddress.createUnresolved(host, 0));
+        answer.addListener(done -> found.complete(
+                done.isSuccess() ? answer.getNow().stream().map(InetSocketAddress::getAddress).distinct().toList()
+                        : List.of()));
+        return found;
     }
 
     /** Lets {@code door} decide when a connection to a port of this loop begins to speak its protocol. */

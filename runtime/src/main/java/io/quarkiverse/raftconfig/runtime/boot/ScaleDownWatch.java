@@ -1,10 +1,8 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 
-import io.netty.util.concurrent.Future;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
@@ -39,17 +37,8 @@ record ScaleDownWatch(StatefulSetPods pods, RaftNode node, VertxLoop loop, Runna
     }
 
     private void ask(int signs) {
-        Future<List<InetSocketAddress>> own = resolve(pods.ownHost());
-        Future<List<InetSocketAddress>> all = resolve(pods.service());
-        own.addListener(first -> all.addListener(second -> answered(addresses(own), addresses(all), signs)));
-    }
-
-    private Future<List<InetSocketAddress>> resolve(String host) {
-        return loop.names().resolveAll(InetSocketAddress.createUnresolved(host, pods.port()));
-    }
-
-    private static List<InetAddress> addresses(Future<List<InetSocketAddress>> answer) {
-        return answer.isSuccess() ? answer.getNow().stream().map(InetSocketAddress::getAddress).distinct().toList() : List.of();
+        loop.addressesOf(pods.ownHost()).thenAcceptBoth(loop.addressesOf(pods.service()),
+                (own, all) -> answered(own, all, signs));
     }
 
     private void answered(List<InetAddress> own, List<InetAddress> all, int signs) {
