@@ -73,6 +73,7 @@ public class ConsoleChapter {
     @Test
     void worksBehindAProxyThatRemovesAPrefix() {
         given().redirects().follow(false).get("/raft-config").then().statusCode(302).header("Location", "raft-config/");
+        given().redirects().follow(false).get("/raft-config?admin=").then().header("Location", "raft-config/?admin=");
     }
 
     @Test

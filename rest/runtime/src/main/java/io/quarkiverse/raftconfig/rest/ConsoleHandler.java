@@ -112,7 +112,9 @@ public final class ConsoleHandler {
         String name = site.fileOf(context);
         if (Route.isRead(context.request()) && path.equals(site.path())) {
             // Relative, because a proxy may have removed the beginning of the path.
-            context.response().setStatusCode(302).putHeader("Location", path.substring(path.lastIndexOf('/') + 1) + "/").end();
+            String query = context.request().query() == null ? "" : "?" + context.request().query();
+            String location = path.substring(path.lastIndexOf('/') + 1) + "/" + query;
+            context.response().setStatusCode(302).putHeader("Location", location).end();
         } else if (name == null) {
             context.next();
         } else if (name.isEmpty()) {
