@@ -100,7 +100,7 @@ public final class RestartRules {
         boolean hasWaited = Stream
                 .concat(progress.away().stream().map(Away::build), group.outdated().stream().map(Instance::build))
                 .anyMatch(start.build()::equals);
-        boolean isReported = start.outcome() != InstanceStart.Outcome.LOST && start.revision() >= group.revision();
+        boolean isReported = start.outcome() != InstanceStart.Outcome.LOST;
         boolean isFirst = hasWaited && isReported && group.select(this::hasStartedWithRevision).isEmpty();
         return new RestartStep(State.FAILED, start.node() + " has failed to start with revision " + start.revision()
                 + ", so no other instance is restarted.", progress, returned, recalls(), isFirst);

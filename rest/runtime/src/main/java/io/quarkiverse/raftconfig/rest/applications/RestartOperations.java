@@ -176,7 +176,7 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
             RestartProgress progress = step.progress().seeing(
                     new RestartGroup(group.application(), group.revision(), group.members(), answers).instances(), now);
             ObjectNode view = RestartViews.view(group, step, progress, failure, now);
-            boolean isEvidence = failed != null && step.isFirstFailure() && !usesLaterChange(failed.latest(), group.revision());
+            boolean isEvidence = failed != null && step.isFirstFailure() && isCausedBy(failed.latest(), group.revision());
             return isEvidence ? view.put("firstStartFailed", true) : view;
         }, workers);
     }
@@ -195,6 +195,17 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
                 .filter(it -> it.latest().revision() >= group.revision()
                         || !FailedStartViews.hasChangedSince(it.latest(), state))
                 .findFirst().orElse(null);
+    }
+
+    /** A start before {@code revision} counts too, if that write has brought back a value that the start has read. */
+    private boolean isCausedBy(InstanceStart start, long revision) {
+        if (start.revision() >= revision) {
+            return !usesLaterChange(start, revision);
+        }
+        StartInputs inputs = start.inputs();
+        return inputs != null && fleet.node().state().visible().newestFirst().takeWhile(it -> it.revision() >= revision)
+                .filter(it -> it.revision() == revision).flatMap(it -> it.changes().stream())
+                .anyMatch(it -> inputs.changed().contains(it.name()));
     }
 
     /** Whether the start may have failed because of a later write than that of {@code revision}. */

@@ -86,17 +86,21 @@ class RestartMembersIT {
         long exitsBefore = count(EXIT);
         try (var requests = new BalancedRequests(REPLICAS, "/shop/quote")) {
             // when
-            String printed = shell
-                    .run("raft-config set catalog.fees.express.percent 120 --and catalog.fees.express.label=Express --restart")
-                    .failure(8);
+            String write = "raft-config set catalog.fees.express.percent 120 --and catalog.fees.express.label=Express --restart";
+            String printed = shell.run(write).failure(8);
 
             // then
             assertThat(printed).contains("c did not start", "catalog.fees.express.percent");
             shell.run("raft-config get catalog.fees.express.percent").failure(5);
             REPLICAS.get(2).awaitReady(Cluster.START_TIMEOUT);
             requests.assertNoneFailed();
+            assertThat(count(EXIT)).isEqualTo(exitsBefore + 1);
+
+            // when a pipeline repeats the write, then it is undone again
+            assertThat(shell.run(write).failure(8)).contains("has undone");
+            shell.run("raft-config get catalog.fees.express.percent").failure(5);
+            REPLICAS.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
         }
-        assertThat(count(EXIT)).isEqualTo(exitsBefore + 1);
     }
 
     @Test
