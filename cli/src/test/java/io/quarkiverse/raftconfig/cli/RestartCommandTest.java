@@ -198,6 +198,13 @@ class RestartCommandTest {
     }
 
     @Test
+    void aStoreWithoutALeaderIsNoUnknownResult() {
+        store.at("/restarts", problem(503, "no-leader"));
+
+        assertThat(user.run("restart", "--dry-run", "--timeout", "1s").failure(3)).doesNotContain("not known");
+    }
+
+    @Test
     void aRejectedRestartDoesNotHideTheWrite() {
         store.answer(json("{" + NEEDS_RESTART + "}"));
         store.at("/restarts", problem(403, "forbidden"));

@@ -151,7 +151,7 @@ public final class StoreClient {
         return settings;
     }
 
-    Duration timeout() {
+    public Duration timeout() {
         return transport.connections().timeout();
     }
 

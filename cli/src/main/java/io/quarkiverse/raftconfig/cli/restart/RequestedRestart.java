@@ -63,7 +63,7 @@ public final class RequestedRestart {
 
     private RestartOutcome restart(String application, RunningApplications running) {
         RestartSteps steps = new RestartSteps(context, application, running);
-        Json preview = steps.preview(Json.MISSING);
+        Json preview = steps.firstPreview();
         show(preview);
         if (RestartSteps.isRunning(preview)) {
             if (isDryRun) {
@@ -87,6 +87,9 @@ public final class RequestedRestart {
     private void show(Json preview) {
         if (!RestartSteps.isDone(preview) && !preview.list("instances").isEmpty()) {
             context.show(RestartReport.preview(preview));
+        }
+        if (RestartSteps.isRunning(preview) && preview.text("detail").startsWith("Waiting")) {
+            context.show(preview.text("detail"));
         }
         List<String> wayBack = RestartReport.wayBack(preview, null);
         if (RestartSteps.canBegin(preview) && !wayBack.isEmpty()) {

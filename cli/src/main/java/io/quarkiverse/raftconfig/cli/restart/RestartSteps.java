@@ -14,8 +14,9 @@ import io.quarkiverse.raftconfig.cli.report.RestartReport;
 import io.quarkiverse.raftconfig.cli.report.RunningApplications;
 
 /**
- * Sends the requests of one restart, and shows its progress. It never throws, because the exit codes of a failed request
- * promise that nothing was changed. Instead, it returns the last response with a state of its own: {@code rejected}, or
+ * Sends the requests of one restart, and shows its progress. Once something may have changed, it never throws, because the
+ * exit codes of a failed request promise the opposite. Instead, it returns the last response with a state of its own:
+ * {@code rejected}, or
  * {@code unknown} if the store stays away.
  */
 final class RestartSteps {
@@ -61,6 +62,37 @@ final class RestartSteps {
         return send("revision", revision);
     }
 
+    /**
+     * The preview of a command that has changed nothing.
+     *
+     * @throws CommandFailure if the store is not available
+     */
+    Json firstPreview() {
+        long deadline = System.nanoTime() + context.store().timeout().toNanos();
+        while (true) {
+            try {
+                return noted(context.store().sendOnce(request("revision", Json.MISSING)).json());
+            } catch (CommandFailure failure) {
+                if (failure.exitCode() != ExitCode.NOT_REACHABLE) {
+                    return rejected(failure);
+                } else if (System.nanoTime() - deadline > 0) {
+                    throw failure;
+                }
+            }
+            context.store().moveOn();
+        }
+    }
+
+    private Json noted(Json response) {
+        last = response;
+        names.addAll(response.texts("names"));
+        return response;
+    }
+
+    private Json rejected(CommandFailure failure) {
+        return ended("rejected", rejection(failure)).with("problem", failure.problem());
+    }
+
     /** Returns the last response, without {@code next}. */
     Json complete(Json preview) {
         Json response = preview;
@@ -104,15 +136,13 @@ final class RestartSteps {
         Request request = request(field, value);
         while (true) {
             try {
-                last = context.store().sendOnce(request).json();
-                names.addAll(last.texts("names"));
-                return last;
+                return noted(context.store().sendOnce(request).json());
             } catch (CommandFailure failure) {
                 // After the preview, a 404 comes from a member of an earlier version, or while the only instance is down.
                 boolean isTemporary = failure.exitCode() == ExitCode.NOT_REACHABLE
                         || (failure.is("not-found") && field.equals("next"));
                 if (!isTemporary) {
-                    return ended("rejected", rejection(failure)).with("problem", failure.problem());
+                    return rejected(failure);
                 } else if (System.nanoTime() - deadline > 0) {
                     return ended("unknown",
                             "The store was not available for " + context.settings().timeout() + ": " + reason(failure));
@@ -145,7 +175,7 @@ final class RestartSteps {
     }
 
     private String rejection(CommandFailure failure) {
-        if (!failure.is("not-found")) {
+        if (!failure.is("not-found") || failure.problem().text("detail").startsWith("No instance of")) {
             return reason(failure);
         }
         boolean lacksRoute = failure.problem().text("code").equals("no-such-path") || running.runs(application);

@@ -85,7 +85,8 @@ public record RestartGroup(String application, long revision, Members members, L
     String whyByHand(Instance instance) {
         List<Instance> others = othersLike(instance);
         if (instance.support() == Support.UNSUPERVISED) {
-            return "quarkus.raft-config.restart.supervised is not true. Set it if something starts the process again when "
+            return "quarkus.raft-config.restart.supervised is not true, or the service runs in dev mode. "
+                    + "Set it if something starts the process again when "
                     + "it ends";
         } else if (instance.isMember() && members.voters().size() == 2) {
             return "the store has two voters, and would lose its majority. Add a third one";

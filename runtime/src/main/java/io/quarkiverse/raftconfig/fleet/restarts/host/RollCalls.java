@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.fleet.restarts.host;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -68,9 +69,13 @@ public record RollCalls(MemberMessenger messenger, RunningApplications applicati
                                 .thenApply(second -> second.isEmpty() ? earlier(member, census, call) : second)));
     }
 
-    private static List<Instance> earlier(NodeId member, FeedFrame.Census census, FeedRequest.RollCall call) {
-        return joined(List.of(Instance.absent(member.value(), ApplicationBuild.UNKNOWN, true, Support.EARLIER_VERSION)),
-                Instance.absent(census.builds(), call.application(), Support.EARLIER_VERSION));
+    /** A census has no names. If the application runs on the members, one of its instances is that member. */
+    private List<Instance> earlier(NodeId member, FeedFrame.Census census, FeedRequest.RollCall call) {
+        List<Instance> counted = new ArrayList<>(Instance.absent(census.builds(), call.application(), Support.EARLIER_VERSION));
+        QueryableApplication here = own.get();
+        boolean isCounted = !counted.isEmpty() && here != null && here.build().application().equals(call.application());
+        ApplicationBuild build = isCounted ? counted.remove(0).build() : ApplicationBuild.UNKNOWN;
+        return joined(List.of(Instance.absent(member.value(), build, true, Support.EARLIER_VERSION)), counted);
     }
 
     private CompletionStage<List<Instance>> ask(NodeId member, FeedRequest.RollCall call, long timeoutMillis) {
