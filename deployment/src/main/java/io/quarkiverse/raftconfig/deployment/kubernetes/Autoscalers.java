@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 record Autoscalers(ApplicationWorkload workload) {
     private static final Logger LOG = Logger.getLogger("io.quarkiverse.raftconfig");
     private static final KubernetesSerialization JSON = new KubernetesSerialization();
+    private static final int SAFE_VOTERS = 3;
     private static final Map<String, Kind> KINDS = Map.of(
             "HorizontalPodAutoscaler", new Kind("scaleTargetRef", "minReplicas", 1),
             "ScaledObject", new Kind("scaleTargetRef", "minReplicaCount", 0),
@@ -44,6 +45,11 @@ record Autoscalers(ApplicationWorkload workload) {
             LOG.warnf("The %s %s may scale to %d, but the store has %d voters. Without their majority it rejects writes, and "
                     + "it is founded only when all of them run. Set %s: %d", autoscaler.getKind(),
                     autoscaler.getMetadata().getName(), minimum, voters, kind.minimum(), voters);
+        }
+        if (voters > 0 && voters < SAFE_VOTERS && !kind.minimum().isEmpty()) {
+            LOG.warnf("However far the %s %s scales, only %d of the pods vote, and writes fail while one of those is down. "
+                    + "Set %s=%d", autoscaler.getKind(), autoscaler.getMetadata().getName(), voters,
+                    workload.setting("replicas"), SAFE_VOTERS);
         }
         return JSON.convertValue(tree, autoscaler.getClass());
     }

@@ -24,6 +24,7 @@ class StatefulSetFragmentTest {
     @RegisterExtension
     static final QuarkusProdModeTest APPLICATION = FragmentBuild.of("fragments/statefulset.yml", """
             quarkus.kubernetes.startup-probe.failure-threshold=12
+            quarkus.kubernetes.replicas=2
             """);
 
     @ProdBuildResults
@@ -43,9 +44,10 @@ class StatefulSetFragmentTest {
     }
 
     @Test
-    void theBuildWarnsOfOrdinalsAndOfAShortStartupProbeAndOfNothingElse() {
+    void theBuildWarnsOfOrdinalsTwoVotersAndAShortStartupProbeAndOfNothingElse() {
         assertThat(FragmentBuild.logged(built, Level.WARNING)).satisfiesExactlyInAnyOrder(
                 it -> assertThat(it).contains("ordinals.start: 1", "shop-0"),
+                it -> assertThat(it).contains("only 2 of the pods vote", "quarkus.kubernetes.replicas=3"),
                 it -> assertThat(it).contains("60 seconds", "quarkus.raft-config.startup.timeout"));
     }
 }
