@@ -56,11 +56,11 @@
 
         <!-- The one place that names the platform: the newest LTS line. -->
         <quarkus.version>3.33.2</quarkus.version>
-        <!-- For the descriptors of the extension: Quarkus 4 reads the range. RaftConfigEnabled checks its lower end. -->
-        <requiresQuarkusCore>[3.33,5)</requiresQuarkusCore>
+        <!-- For the descriptors of the extension. RaftConfigEnabled and QuarkusVersionCheck check the same range. -->
+        <requiresQuarkusCore>[3.33,4)</requiresQuarkusCore>
 
-        <!-- The same jar also runs on Quarkus 4. These are the libraries of that version. -->
-        <quarkus-4.version>4.0.2</quarkus-4.version>
+        <!-- No application can be built with Quarkus 4 yet, but a node runs on these libraries of that version. -->
+        <quarkus-4.version>4.0.2.1</quarkus-4.version>
         <vertx-of-quarkus-4.version>5.2.3</vertx-of-quarkus-4.version>
         <netty-of-quarkus-4.version>4.2.20.Final</netty-of-quarkus-4.version>
         <smallrye-config-of-quarkus-4.version>4.2.2</smallrye-config-of-quarkus-4.version>

@@ -83,6 +83,15 @@
             <artifactId>quarkus-mutiny</artifactId>
         </dependency>
         <dependency>
+            <!-- With those of the core, of ArC and of Mutiny. -->
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-vertx-deployment</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.smallrye.config</groupId>
+            <artifactId>smallrye-config-validator</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.quarkus.security</groupId>
             <artifactId>quarkus-security</artifactId>
         </dependency>

@@ -27,9 +27,17 @@ class RaftConfigEnabledTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "3.33.0", "3.33.2.1", "3.40.2", "4.0.0.CR1", "999-SNAPSHOT" })
+    @ValueSource(strings = { "3.33.0", "3.33.2.1", "3.40.2", "999-SNAPSHOT" })
     void acceptsLaterVersions(String quarkus) {
         assertThatCode(() -> RaftConfigEnabled.requireSupported(quarkus)).doesNotThrowAnyException();
+        assertThatCode(() -> QuarkusVersionCheck.rejectLater(quarkus)).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "4.0.0.CR1", "4.0.2.1", "10.1.0" })
+    void rejectsQuarkus4ByName(String quarkus) {
+        assertThatThrownBy(() -> QuarkusVersionCheck.rejectLater(quarkus)).isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("does not support Quarkus " + quarkus).hasMessageContaining("3.33 to 3.40");
     }
 
     @Test
@@ -46,7 +54,8 @@ class RaftConfigEnabledTest {
             }
         }
 
-        // then that of this one begins with this version
-        assertThat(ranges).singleElement().asString().startsWith("[" + RaftConfigEnabled.QUARKUS_MIN + ",");
+        // then that of this one has the same range
+        assertThat(ranges).singleElement()
+                .isEqualTo("[" + RaftConfigEnabled.QUARKUS_MIN + "," + QuarkusVersionCheck.FIRST_UNSUPPORTED + ")");
     }
 }

@@ -1,9 +1,20 @@
 package io.quarkiverse.raftconfig.it.quarkus4;
 
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Properties;
 import java.util.Set;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -13,33 +24,91 @@ import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMember;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 
 import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 
-/** The classes of the extension were compiled for Quarkus 3. On this class path are libraries of Quarkus 4. */
+/**
+ * The classes of the extension were compiled for Quarkus 3. On this class path are the jars of Quarkus 4 that can be resolved.
+ */
 class ReferencesTest {
     private static final String EXTENSION = "io.quarkiverse.raftconfig";
-
-    /** The packages of {@code quarkus-core}, ArC, SmallRye Config, Vert.x and Netty, whose jars are on the class path. */
-    private static final DescribedPredicate<JavaClass> LIBRARIES = resideInAnyPackage("io.vertx.core..", "io.vertx.ext.web..",
-            "io.netty..", "io.smallrye.config", "io.smallrye.config.inject", "io.smallrye.common.expression", "io.quarkus.arc",
-            "io.quarkus.arc.runtime..", "io.quarkus.runtime", "io.quarkus.runtime.annotations",
-            "io.quarkus.runtime.configuration", "io.quarkus.runtime.shutdown");
-
     /** They are only loaded on Quarkus 3. */
     private static final Set<String> FOR_QUARKUS_3 = Set.of(EXTENSION + ".compat.Quarkus3Compat",
             EXTENSION + ".compat.DedicatedVertx4", EXTENSION + ".compat.DedicatedVertx4$1");
+    /** Why no application can be built with Quarkus 4: see docs/design/packaging.md. */
+    private static final List<String> KNOWN_DIFFERENCES = List.of("io.quarkus.deployment.builditem.ConfigClassBuildItem",
+            "io.quarkus.deployment.builditem.ConfigMappingBuildItem",
+            "io.quarkus.deployment.builditem.ConfigPropertiesBuildItem",
+            "io.quarkus.arc.deployment.ConfigBuildStep", "io.smallrye.config.validator.BeanValidationConfigValidator.validateProperty");
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages(EXTENSION);
+    /** A class can only be missed if its package is there. Other packages are those of jars that are not on this class path. */
+    private static final DescribedPredicate<JavaClass> LIBRARIES = DescribedPredicate.describe("of a library that is there",
+            type -> !type.getName().startsWith(EXTENSION) && !type.getName().startsWith("java.") && !type.isPrimitive()
+                    && !type.isArray() && ReferencesTest.PACKAGES.contains(type.getPackageName()));
+    private static final Set<String> PACKAGES = packagesOfClassPath();
 
     @Test
-    void allClassesAndMembersThatTheExtensionUsesExist() {
-        assertThat(CLASSES.stream().filter(type -> !FOR_QUARKUS_3.contains(type.getName())).flatMap(ReferencesTest::missing)
-                .sorted().distinct().toList()).isEmpty();
+    void allClassesAndMembersThatTheExtensionUsesExistButForTheKnownOnes() {
+        List<String> differences = differences();
+
+        assertThat(differences).filteredOn(it -> KNOWN_DIFFERENCES.stream().noneMatch(it::startsWith)).isEmpty();
+        assertThat(KNOWN_DIFFERENCES).allMatch(known -> differences.stream().anyMatch(it -> it.startsWith(known)));
+    }
+
+    @Test
+    void theDescriptorAllowsQuarkus4OnlyIfNothingDiffers() throws IOException {
+        Properties descriptor = new Properties();
+        try (Reader text = Files
+                .newBufferedReader(Path.of("../../runtime/target/classes/META-INF/quarkus-extension.properties"))) {
+            descriptor.load(text);
+        }
+
+        assertThat(descriptor.getProperty("requires-quarkus-version")).as("with %s", differences())
+                .endsWith(differences().isEmpty() ? ",5)" : ",4)");
+    }
+
+    private static List<String> differences() {
+        return CLASSES.stream().filter(type -> !FOR_QUARKUS_3.contains(type.getName()))
+                .flatMap(type -> Stream.concat(missing(type), lostOverrides(type))).sorted().distinct().toList();
+    }
+
+    /** The methods that have the name of a method of a library's supertype, but the parameters of none of them. */
+    private static Stream<String> lostOverrides(JavaClass type) {
+        List<JavaMethod> inherited = Stream.concat(type.getAllRawSuperclasses().stream(), type.getAllRawInterfaces().stream())
+                .filter(LIBRARIES).flatMap(it -> it.getMethods().stream())
+                .filter(it -> isAccessible(it) && !it.getModifiers().contains(JavaModifier.STATIC)).toList();
+        // An override with other generic types has a bridge method of the same name, so one match for each name is enough.
+        Set<String> overridden = type.getMethods().stream().filter(own -> inherited.stream().anyMatch(it -> overrides(own, it)))
+                .map(JavaMethod::getName).collect(Collectors.toSet());
+        return inherited.stream()
+                .filter(it -> !overridden.contains(it.getName())
+                        && type.getMethods().stream().anyMatch(own -> isAccessible(own) && own.getName().equals(it.getName())))
+                .map(it -> it.getFullName() + " is not overridden by " + type.getName());
+    }
+
+    private static boolean overrides(JavaMethod own, JavaMethod inherited) {
+        return own.getName().equals(inherited.getName()) && own.getDescriptor().equals(inherited.getDescriptor());
+    }
+
+    private static Set<String> packagesOfClassPath() {
+        Set<String> packages = new HashSet<>();
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            if (entry.endsWith(".jar")) {
+                try (JarFile jar = new JarFile(entry)) {
+                    jar.stream().map(JarEntry::getName).filter(it -> it.endsWith(".class") && it.contains("/"))
+                            .forEach(it -> packages.add(it.substring(0, it.lastIndexOf('/')).replace('/', '.')));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        }
+        return packages;
     }
 
     /** Otherwise the other test proves nothing. */

@@ -31,7 +31,7 @@ class ExtensionMetadataTest {
         assertThat(extension.path("metadata").path("extension-dependencies").toString())
                 .contains("io.quarkus:quarkus-rest-jackson").contains("io.quarkus:quarkus-hibernate-validator")
                 .doesNotContain("quarkus-smallrye-health");
-        assertThat(extension.path("metadata").path("requires-quarkus-core").asText()).isEqualTo("[3.33,5)");
+        assertThat(extension.path("metadata").path("requires-quarkus-core").asText()).isEqualTo("[3.33,4)");
     }
 
     @Test
