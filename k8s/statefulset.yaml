@@ -137,6 +137,10 @@ spec:
             # The first start waits for all three volumes and images. The startup probe has to wait longer than that.
             - name: QUARKUS_RAFT_CONFIG_STARTUP_TIMEOUT
               value: 10m
+            # A new store is founded from the backup in the Secret shop-restore, if there is one:
+            # kubectl create secret generic shop-restore --from-file=shop.backup
+            - name: QUARKUS_RAFT_CONFIG_STARTUP_BACKUP
+              value: /etc/raft-config-restore
             # run-java.sh would give the heap 80 % of the memory limit. Classes, threads, buffers and the page cache of the log need the rest.
             - name: JAVA_MAX_MEM_RATIO
               value: "50"
@@ -187,11 +191,18 @@ spec:
               mountPath: /var/lib/raft-config
             - name: tmp
               mountPath: /tmp
+            - name: raft-config-restore
+              mountPath: /etc/raft-config-restore
+              readOnly: true
       volumes:
         # Vert.x keeps its caches here.
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
+        - name: raft-config-restore
+          secret:
+            secretName: shop-restore
+            optional: true
   # A deleted claim is a lost vote: volumes stay when the set is scaled or deleted.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain

@@ -440,6 +440,15 @@ public interface RaftConfigLog extends BasicLogger {
             + "other instances, and %s.")
     void applicationFailed(String nodeId, String changes, String remedy);
 
+    @LogMessage(level = Logger.Level.INFO)
+    @Message(id = 1265, value = "Node %s has restored the backup %s into the new store: revision %d of %s.")
+    void backupRestored(String nodeId, String file, long revision, String takenAt);
+
+    @LogMessage(level = Logger.Level.INFO)
+    @Message(id = 1266, value = "Node %s does not restore %s (quarkus.raft-config.startup.backup), because the store has data, "
+            + "at revision %d. Remove that backup from the deployment, or it is restored when all disks are lost.")
+    void backupNotRestored(String nodeId, String path, long revision);
+
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1227, value = "Node %s listens on port %d (quarkus.raft-config.peer.port), but "
             + "quarkus.raft-config.members says %s. Other nodes can't connect to it, unless something forwards that port.")

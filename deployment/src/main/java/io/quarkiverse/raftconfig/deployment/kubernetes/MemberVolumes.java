@@ -11,7 +11,8 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 
 /**
- * Gives a generated member a claim for its data and a directory for temporary files, beside the volumes of the application.
+ * Gives a generated member a claim for its data, a directory for temporary files and one for a backup, beside the volumes of
+ * the application.
  *
  * @param wanted the set of {@code k8s/}
  */
@@ -33,6 +34,7 @@ record MemberVolumes(ApplicationWorkload workload, StatefulSetSpec set, Stateful
             addClaim(claim);
         }
         addTemporary(wanted.getTemplate().getSpec().getVolumes().get(0));
+        addRestore(wanted.getTemplate().getSpec().getVolumes().get(1));
         if (directory.filter(it -> it.startsWith("/") && !isOnClaim(it)).isPresent()) {
             throw workload.cannotKeep(
                     "the data directory " + directory.orElseThrow() + " is not on a persistent volume of its own",
@@ -66,6 +68,21 @@ record MemberVolumes(ApplicationWorkload workload, StatefulSetSpec set, Stateful
             mounts().add(mount);
             pod().getVolumes().add(volume);
         }
+    }
+
+    /** The application may have a backup or a volume of its own, because a Secret holds only 1 MiB. */
+    private void addRestore(Volume volume) {
+        PodSettings settings = workload.settings(pod());
+        if (settings.has("startup.backup")) {
+            return;
+        } else if (!isVolume(volume.getName())) {
+            pod().getVolumes().add(volume);
+        }
+        VolumeMount mount = wantedMount(volume.getName());
+        if (isFree(mount)) {
+            mounts().add(mount);
+        }
+        settings.set("startup.backup", mount.getMountPath());
     }
 
     private boolean isOnClaim(String directory) {

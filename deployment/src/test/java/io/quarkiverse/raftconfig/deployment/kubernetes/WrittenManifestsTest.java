@@ -28,6 +28,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 class WrittenManifestsTest {
     private static final String SETTINGS = "quarkus.raft-config.";
     private static final String DATA = "/var/lib/raft-config";
+    private static final String RESTORE = "raft-config-restore /etc/raft-config-restore";
 
     @ParameterizedTest
     @ValueSource(strings = { "{}", "{matchLabels: {team: sales}}",
@@ -59,8 +60,22 @@ class WrittenManifestsTest {
     void aMountForTemporaryFilesStaysTheOnlyOne() {
         PodSpec pod = pod(decorated(withVolume("scratch", "/tmp/")));
 
-        assertThat(mounts(pod)).containsExactly("scratch /tmp/", "data " + DATA);
-        assertThat(pod.getVolumes()).extracting(it -> it.getName()).containsExactly("scratch");
+        assertThat(mounts(pod)).containsExactly("scratch /tmp/", "data " + DATA, RESTORE);
+        assertThat(pod.getVolumes()).extracting(it -> it.getName()).containsExactly("scratch", "raft-config-restore");
+    }
+
+    @Test
+    void aBackupComesFromAnOptionalSecretUnlessTheApplicationHasAVolumeOrAPathForIt() {
+        assertThat(pod(decorated(set("", "", ""))).getVolumes()).filteredOn(it -> it.getSecret() != null).singleElement()
+                .matches(it -> it.getSecret().getOptional() && it.getSecret().getSecretName().equals("shop-restore"));
+
+        PodSpec withClaim = pod(
+                decorated(set("", "volumes: [{name: raft-config-restore, persistentVolumeClaim: {claimName: backups}}]", "")));
+        assertThat(withClaim.getVolumes()).noneMatch(it -> it.getSecret() != null);
+        assertThat(mounts(withClaim)).contains(RESTORE);
+
+        PodSpec withPath = pod(decorated(set("", "", "env: [{name: QUARKUS_RAFT_CONFIG_STARTUP_BACKUP, value: /tmp/backup}]")));
+        assertThat(mounts(withPath)).doesNotContain(RESTORE);
     }
 
     @Test

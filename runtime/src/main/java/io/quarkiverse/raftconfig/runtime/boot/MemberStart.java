@@ -177,6 +177,8 @@ final class MemberStart {
             new CertificateReloader(name.value(), certificates, loop, threads.executors().files(),
                     transport::certificatesChanged).begin();
         }
+        // Before a follower can connect, and take the empty state.
+        own.mapping().startup().backup().ifPresent(it -> new StartupRestore(own, raft, encryption, it).restoreIfStoreIsEmpty());
         if (own.followersPort().isPresent()) {
             node.servesAt(FollowersPort.open(own, name, fleet, credentials, encryption));
         }

@@ -23,6 +23,9 @@ final class StartErrors {
     }
 
     static RuntimeException failure(@Nullable Throwable cause) {
+        if (cause instanceof ConfigurationException explained) {
+            return explained;
+        }
         String message = cause == null ? null : cause.getMessage();
         return new ConfigurationException("The node can't start: " + (message == null ? String.valueOf(cause) : message),
                 unexplained(cause));

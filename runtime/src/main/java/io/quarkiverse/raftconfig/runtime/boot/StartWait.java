@@ -39,10 +39,15 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
 
     void awaitState() {
         if (mode == Mode.CAUGHT_UP) {
-            awaitOrStop(node.caughtUp(), "the current values (" + key("startup.mode") + "=caught-up)", startupTimeoutMillis);
+            await(node.caughtUp(), "the current values (" + key("startup.mode") + "=caught-up)");
         } else {
-            awaitOrStop(node.firstState(), "its peer port", startupTimeoutMillis);
+            await(node.firstState(), "its peer port");
         }
+    }
+
+    /** As {@link #awaitOrStop}, for up to {@code startup.timeout}. */
+    void await(CompletionStage<Void> stage, String what) {
+        awaitOrStop(stage, what, startupTimeoutMillis);
     }
 
     void awaitStateAndTokenCheck(FollowerNode follower) {

@@ -367,6 +367,14 @@ public interface RaftConfigSettings {
         @WithDefault("all")
         String values();
 
+        /**
+         * A backup that a member restores before its application starts, if nothing was ever written to the store. A store with
+         * data ignores it, and so does a follower. If the file is missing, the start waits for it, or for another member that
+         * has it. A directory must have only that file, and an empty one means that there is
+         * no backup.
+         */
+        Optional<Path> backup();
+
         enum Mode {
             /** The last known values. */
             LAST_KNOWN,

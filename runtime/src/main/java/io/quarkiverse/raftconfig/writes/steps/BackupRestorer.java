@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.writes.steps;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
 import io.quarkiverse.raftconfig.NoLeader;
@@ -10,6 +11,7 @@ import io.quarkiverse.raftconfig.OutcomeUnknown;
 import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.RestorePart;
+import io.quarkiverse.raftconfig.properties.command.StoreLimits;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.Features;
 import io.quarkiverse.raftconfig.properties.state.FormerClusters;
@@ -30,7 +32,7 @@ import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
 
 /** Sends a backup that has passed its rules to an empty cluster, in parts. It is restored completely or not at all. */
-record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
+public record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
     /** Ends a {@link RestoreWrite}, which is too large for one command. */
     CompletableFuture<CompletedWrite> restoreInParts(PendingWrite pending, WriteContext context,
             Pipeline<CompletedWrite> next) {
@@ -43,8 +45,23 @@ record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
      * @return only the last part can fail with {@link OutcomeUnknown}: nothing is restored before it
      */
     private CompletableFuture<CompletedWrite> restore(Backup backup, PendingWrite pending, PublishedState state) {
+        List<RestorePart> parts = partsOf(backup, restored -> UUID.randomUUID().toString(), nodeClient.node().status(), state,
+                validator.limits().store());
+        return pending.write.is(Write.Option.DRY_RUN)
+                ? CompletableFuture.completedFuture(CompletedWrite.of(new Outcome.Restored(backup.revision())))
+                : put(parts, 0, pending);
+    }
+
+    /**
+     * The commands that restore {@code backup} into {@code state}.
+     *
+     * @param id names the restore of a backup. Parts with the same id complete each other
+     * @throws RejectedWrite if the store has data, or its feature level is too low
+     * @throws LimitExceeded if the backup does not fit
+     */
+    public static List<RestorePart> partsOf(Backup backup, Function<Backup, String> id, NodeStatus status, PublishedState state,
+            StoreLimits limits) {
         requireEmpty(state);
-        NodeStatus status = nodeClient.node().status();
         int level = levelNeededFor(backup.state());
         if (!status.reads(level)) {
             throw RejectedWrite.conflict("the backup comes from a cluster at feature level " + level
@@ -55,14 +72,13 @@ record BackupRestorer(RetryingNodeClient nodeClient, WriteValidator validator) {
         FormerClusters replaced = status.reads(Features.FORMER_CLUSTERS)
                 ? backup.state().formerClusters().with(backup.clusterId())
                 : FormerClusters.NONE;
-        List<RestorePart> parts = backup.with(replaced).parts(UUID.randomUUID().toString());
-        String full = new StoreCapacity(validator.limits().store()).refusal(parts.get(0), state);
+        Backup restored = backup.with(replaced);
+        List<RestorePart> parts = restored.parts(id.apply(restored));
+        String full = new StoreCapacity(limits).refusal(parts.get(0), state);
         if (full != null) {
             throw new LimitExceeded(LimitExceeded.Kind.STORE_FULL, full);
         }
-        return pending.write.is(Write.Option.DRY_RUN)
-                ? CompletableFuture.completedFuture(CompletedWrite.of(new Outcome.Restored(backup.revision())))
-                : put(parts, 0, pending);
+        return parts;
     }
 
     static void requireEmpty(PublishedState state) {

@@ -60,7 +60,7 @@ class KubernetesMoveIT {
             // when it follows the guide
             Map<String, Integer> first = reads.answers();
             build(AFTER, "after:1");
-            commands("Move").forEach(shop::shell);
+            commands(PAGE, "## Move").forEach(shop::shell);
             shop.logInBySecret();
             shop.awaitPods(3);
             shop.put("shop.banner", "Open");
@@ -92,7 +92,7 @@ class KubernetesMoveIT {
             // when it takes the way back, then no request fails either
             Map<String, Integer> embedded = reads.answers();
             build(BEFORE.resolve("back"), "before:2");
-            commands("The way back").forEach(shop::shell);
+            commands(PAGE, "## The way back").forEach(shop::shell);
             reads.answersAfter(AFTERWARDS);
             System.out.println("all answers: " + reads.answers());
             assertThat(reads.answersSince(embedded)).containsOnlyKeys(DEPLOYED, STORED);
@@ -123,6 +123,38 @@ class KubernetesMoveIT {
         shop.stop();
     }
 
+    @Test
+    void aStoreThatHasLostAllItsVolumesIsFoundedFromItsBackup() throws IOException {
+        // given a generated StatefulSet with a value, and a backup
+        KubernetesShop shop = new KubernetesShop(kubernetes, "restore");
+        shop.addSecretsKeyAndAdminPassword();
+        shop.apply(kubernetes.generated(AFTER, "after:1"));
+        shop.put("shop.banner", "Open");
+        shop.curl("-o", kubernetes.directory().resolve("shop.backup").toString(),
+                "http://" + shop.service("shop") + "/raft-config/v1/backup");
+
+        try (ServiceReads reads = new ServiceReads(kubernetes, shop.service("shop"), BANNER)) {
+            // when it follows the guide
+            commands(PAGE.resolveSibling("operations.md"), "### Restore on Kubernetes").forEach(shop::shell);
+
+            // then a new store has the value, and no pod has ever answered with that of its file
+            assertThat(shop.kubectl("logs", "--selector=app.kubernetes.io/name=shop", "--tail=-1")).contains("RAFTCFG01265");
+            assertThat(new ServicePods(kubernetes, "restore", "shop", 3).answers(BANNER)).containsOnly(STORED);
+
+            // and so has a store whose backup is copied into a pod
+            shop.shell("""
+                    kubectl scale statefulset shop --replicas=0
+                    kubectl wait --for=delete pod -l app.kubernetes.io/name=shop --timeout=10m
+                    kubectl delete pvc data-shop-0 data-shop-1 data-shop-2
+                    """);
+            commands(PAGE.resolveSibling("../reference/kubernetes.md"), "### Restore a large backup").forEach(shop::shell);
+            shop.kubectl("rollout", "status", "statefulset/shop", "--timeout=10m");
+            assertThat(new ServicePods(kubernetes, "restore", "shop", 3).answers(BANNER)).containsOnly(STORED);
+            assertThat(reads.answersAfter(AFTERWARDS)).containsKey(STORED).doesNotContainKey(DEPLOYED);
+        }
+        shop.stop();
+    }
+
     /** Puts the manifest of a build where the guide expects it. */
     private static void build(Path target, String image) throws IOException {
         Path directory = Files.createDirectories(kubernetes.directory().resolve("target/kubernetes"));
@@ -145,8 +177,9 @@ class KubernetesMoveIT {
         shop.awaitPods(replicas);
     }
 
-    private static List<String> commands(String heading) throws IOException {
-        String section = Files.readString(PAGE).split("\n## " + heading + "\n", -1)[1].split("\n## ", -1)[0];
+    private static List<String> commands(Path page, String heading) throws IOException {
+        String section = Files.readString(page).split("\n" + heading + "\n", -1)[1].split("\n" + heading.split(" ", 2)[0] + " ",
+                -1)[0];
         return Pattern.compile("```shell\n(.*?)```", Pattern.DOTALL).matcher(section).results().map(it -> it.group(1)).toList();
     }
 }
