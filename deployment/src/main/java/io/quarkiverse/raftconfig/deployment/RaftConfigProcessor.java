@@ -25,6 +25,7 @@ import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.trial.LoggedErrorsTrialProbe;
 import io.quarkiverse.raftconfig.runtime.trial.ReadinessTrialProbe;
 import io.quarkus.arc.deployment.AdditionalBeanBuildItem;
+import io.quarkus.arc.deployment.BeanContainerBuildItem;
 import io.quarkus.arc.deployment.QualifierRegistrarBuildItem;
 import io.quarkus.arc.deployment.UnremovableBeanBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
@@ -96,6 +97,7 @@ public final class RaftConfigProcessor {
 
     @BuildStep
     @Record(ExecutionTime.STATIC_INIT)
+    @Consume(BeanContainerBuildItem.class)
     void stop(RaftConfigRecorder recorder, ShutdownContextBuildItem shutdown) {
         recorder.stopWithTheApplication(shutdown);
     }

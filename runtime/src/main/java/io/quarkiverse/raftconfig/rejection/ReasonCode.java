@@ -60,8 +60,7 @@ public enum ReasonCode {
             + "lists the settings"),
     UNCONFIRMED_SETTING("is protected: no running instance has confirmed that quarkus.raft-config.open includes it. "
             + "Write it while the application runs"),
-    UNMAPPED_NAME("is not one of the properties below {prefix} that {declaredBy} maps{text}; "
-            + "smallrye.config.mapping.validate-unknown=false in the application permits it", "didYouMean"),
+    UNMAPPED_NAME("is not one of the properties below {prefix} that {declaredBy} maps{text}", "didYouMean"),
     UNKNOWN_NAME("is rejected by the application {application}: it {text}", "didYouMean"),
     /**
      * No application is known to use the name, and the import rejects such names. {@code variable} is {@code true} if it is the

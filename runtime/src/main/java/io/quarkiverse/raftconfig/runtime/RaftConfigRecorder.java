@@ -39,14 +39,18 @@ import io.smallrye.config.SmallRyeConfig;
 @Recorder
 public class RaftConfigRecorder {
     /** Looks up the application's validator when it is first needed. */
-    private static final ConfigValidator VALIDATOR = new MappingValidator(
-            () -> Arc.container().instance(Validator.class).get());
+    private static final ConfigValidator VALIDATOR = new MappingValidator(RaftConfigRecorder::validator);
+
+    private static Validator validator() {
+        return Arc.container().instance(Validator.class).get();
+    }
 
     /**
      * Recorded at static init, before the node starts, so that the node is stopped whatever fails later. It stops last, because
-     * beans may use it until then.
+     * beans may use it until then. The container must exist already, because the other tasks run in reverse order.
      */
     public void stopWithTheApplication(ShutdownContext shutdown) {
+        shutdown.addShutdownTask(() -> RaftConfigHolder.ifRunning(start -> start.beansStop(RaftConfigRecorder::validator)));
         shutdown.addLastShutdownTask(RaftConfigHolder::stop);
     }
 

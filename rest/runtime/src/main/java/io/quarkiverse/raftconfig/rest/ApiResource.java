@@ -151,7 +151,7 @@ public class ApiResource {
         this.callers = new CallerReads();
         this.schema = new SchemaReads(usageReporter, values);
         this.tokens = new ApplicationTokens(fleet, client, tokenSettings);
-        this.applicationList = new ApplicationList(fleet, tokens, client.validator().limits().store(), usageReporter.names());
+        this.applicationList = new ApplicationList(fleet, tokens, client.validator().limits().store(), build, usageReporter);
         this.effective = new EffectiveValueReads(fleet, client, usageReporter, components,
                 new DeployedValueViews(usageReporter, client, settings));
         this.backups = new BackupOperations(client, writeResponses, tokens::isValid);

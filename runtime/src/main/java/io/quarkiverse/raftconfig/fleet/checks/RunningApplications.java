@@ -200,8 +200,8 @@ public final class RunningApplications implements KnownApplications {
 
     private void announce(Predicate<NodeId> members) {
         if (hasMembers && (own != null || servesFollowers())) {
-            FeedFrame.Builds announcement = !servesFollowers() ? announcement()
-                    : announcement().ofMember(ownBuild(), expected.hasAny(loop.nowMillis()) ? null
+            FeedFrame.Builds announcement = announcement().ofMember(ownBuild(),
+                    !servesFollowers() || expected.hasAny(loop.nowMillis()) ? null
                             : List.copyOf(ApplicationBuild.limited(expectedBuilds().stream())));
             var unused = messenger.ask(members, FeedFrameCodec.encode(announcement), loop.limits().announceMillis());
         }

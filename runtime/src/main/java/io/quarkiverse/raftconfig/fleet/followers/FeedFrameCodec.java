@@ -56,6 +56,8 @@ public final class FeedFrameCodec {
     private static final int PACKAGED_ONLY = 8;
     /** The version of the announcement of a member, with its own build and those on all nodes. */
     private static final int WITH_EVERYWHERE = 5;
+    /** Of {@code Builds}. */
+    private static final int WITH_OVERRIDES = 6;
     /** The version of the frames of a trial with accepted objections, an outcome, or what its instances have counted. */
     private static final int WITH_COMPARISON = 4;
     /** The version of a sign of life with its interval. Earlier versions can't read it, because its leadership is optional. */
@@ -200,6 +202,12 @@ public final class FeedFrameCodec {
             return version(answer.response());
         } else if (frame instanceof FeedFrame.Census census) {
             return ApplicationCodec.version(census.builds());
+        } else if (frame instanceof FeedFrame.Starts starts
+                && starts.all().anyMatch(it -> it.inputs() != null && !it.inputs().invalid().isEmpty())) {
+            return EXTENDED_AGAIN;
+        } else if (frame instanceof FeedFrame.Builds announced
+                && announced.buildConstraints().values().stream().anyMatch(it -> !it.overrides().isEmpty())) {
+            return WITH_OVERRIDES;
         } else if (frame instanceof FeedFrame.Builds announced && announced.own() != null) {
             return WITH_EVERYWHERE;
         } else if (frame instanceof FeedFrame.Builds announced && !announced.buildConstraints().isEmpty()) {
@@ -481,6 +489,9 @@ public final class FeedFrameCodec {
         if (isExtended(starts)) {
             starts.all().forEach(it -> ApplicationCodec.writeInputs(out, it));
         }
+        if (version(starts) >= EXTENDED_AGAIN) {
+            starts.all().forEach(it -> ApplicationCodec.writeInvalid(out, it));
+        }
     }
 
     private static FeedFrame.Starts starts(ByteReader in, int version) {
@@ -489,6 +500,10 @@ public final class FeedFrameCodec {
         if (version >= EXTENDED) {
             own = own == null ? null : ApplicationCodec.withInputs(in, own);
             others.replaceAll(it -> ApplicationCodec.withInputs(in, it));
+        }
+        if (version >= EXTENDED_AGAIN) {
+            own = own == null ? null : ApplicationCodec.withInvalid(in, own);
+            others.replaceAll(it -> ApplicationCodec.withInvalid(in, it));
         }
         return new FeedFrame.Starts(own, others);
     }
@@ -502,10 +517,13 @@ public final class FeedFrameCodec {
         if (version >= WITH_USED_NAMES) {
             ApplicationCodec.writeUsedNames(out, announced.buildConstraints());
         }
-        ApplicationBuild own = announced.own();
-        if (own != null) {
-            ApplicationCodec.write(out, own);
+        if (version >= WITH_EVERYWHERE) {
+            // A follower names no build of its own.
+            ApplicationCodec.write(out, Objects.requireNonNullElse(announced.own(), ApplicationBuild.UNKNOWN));
             out.optional(announced.everywhere(), (to, all) -> to.all(all, ApplicationCodec::write));
+        }
+        if (version >= WITH_OVERRIDES) {
+            ApplicationCodec.writeOverrides(out, announced.buildConstraints());
         }
     }
 
@@ -522,9 +540,15 @@ public final class FeedFrameCodec {
         if (version >= WITH_USED_NAMES) {
             ApplicationCodec.readUsedNames(in, constraints);
         }
-        return version < WITH_EVERYWHERE ? new FeedFrame.Builds(builds, constraints)
-                : new FeedFrame.Builds(builds, constraints, ApplicationCodec.build(in),
-                        in.optional(from -> from.all(8, ApplicationCodec::build)));
+        if (version < WITH_EVERYWHERE) {
+            return new FeedFrame.Builds(builds, constraints);
+        }
+        ApplicationBuild own = ApplicationCodec.build(in);
+        List<ApplicationBuild> everywhere = in.optional(from -> from.all(8, ApplicationCodec::build));
+        if (version >= WITH_OVERRIDES) {
+            ApplicationCodec.readOverrides(in, constraints);
+        }
+        return new FeedFrame.Builds(builds, constraints, own, everywhere);
     }
 
     private static void write(ByteWriter out, ClusterRevision clusterRevision) {

@@ -13,10 +13,12 @@ import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildConstraints;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
 import io.quarkiverse.raftconfig.fleet.checks.model.FailedReader;
+import io.quarkiverse.raftconfig.fleet.checks.model.OverriddenNames;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.runtime.checks.InvalidValueFinder;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
+import io.quarkiverse.raftconfig.runtime.usage.OverriddenNameFinder;
 import io.quarkiverse.raftconfig.runtime.usage.PropertyReaderFinder;
 import io.quarkiverse.raftconfig.runtime.usage.StoredVariables;
 import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
@@ -24,7 +26,7 @@ import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 /** What this instance of the application reports about itself to the members. */
 public record InstanceReports(Fleet fleet, SecretEncryption encryption, StartupValues values, List<String> profiles,
         LiveComponentRegistry components, SettingWarnings settingWarnings, PropertyReaderFinder readers, UsageReporter usage,
-        InvalidValueFinder invalidValues) {
+        InvalidValueFinder invalidValues, OverriddenNameFinder overridden) {
 
     /** Whether this instance needs a restart, and which places can't use the stored values. May block. */
     BuildInstances condition() {
@@ -50,7 +52,8 @@ public record InstanceReports(Fleet fleet, SecretEncryption encryption, StartupV
     /** Synchronized, so that an older report can't overtake a newer one. */
     synchronized void reportConstraints() {
         BuildConstraints buildConstraints = new BuildConstraints(readers.heldOnlyHere(),
-                new TreeSet<>(encryption.keyIds()), usage.usageAnalyzer().usedNames());
+                new TreeSet<>(encryption.keyIds()), usage.usageAnalyzer().usedNames(),
+                OverriddenNames.of(fleet.node().status().nodeName(), overridden.find()));
         NodeEventLoop.unlessStopped(() -> fleet.reportConstraints(buildConstraints));
     }
 }

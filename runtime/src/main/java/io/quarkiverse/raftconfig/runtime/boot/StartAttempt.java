@@ -1,7 +1,9 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +11,9 @@ import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 
 /** Records whether the application has started with the values that it read, and explains a start that has failed. */
 public final class StartAttempt {
@@ -18,6 +22,7 @@ public final class StartAttempt {
     private final StartInputFinder inputs;
     /** Null once the start has succeeded: the state has a history, which would use memory. */
     private volatile @Nullable StateWithTrial first;
+    private volatile List<String> invalid = List.of();
 
     StartAttempt(Node node, LastStartOutcome lastStart, StateWithTrial first, StartInputFinder inputs) {
         this.node = node;
@@ -37,9 +42,32 @@ public final class StartAttempt {
         files.execute(() -> lastStart.succeed(revision));
     }
 
+    /** For a start that fails before any bean exists. */
+    void cannotUse(String storedName) {
+        invalid = List.of(storedName);
+    }
+
+    /**
+     * If the application has not started, finds the stored values that it can't use. May block.
+     *
+     * @param now differs from {@link #first} if the node has caught up during the start, which may have read either
+     */
+    void findInvalidValues(StateWithTrial now, Supplier<DeclaredValueValidator> values) {
+        StateWithTrial read = first;
+        if (read == null || !invalid.isEmpty()) {
+            return;
+        }
+        try {
+            invalid = inputs.invalid(List.of(read, now), values.get());
+        } catch (RuntimeException e) {
+            // The failure is still reported. The message may contain a value.
+            RaftConfigLog.LOG.debugf("The values of the failed start were not checked: %s", e.getClass().getName());
+        }
+    }
+
     /** For the report of a failure, which may also follow {@link #succeeded}. */
     StartInputs inputs() {
-        return inputs.find(node.state().visible());
+        return inputs.find(node.state().visible()).withInvalid(invalid);
     }
 
     /** If the application ends before it has started, logs what to do in case a replicated value is the cause. */
@@ -50,7 +78,9 @@ public final class StartAttempt {
             String advice = node.isFollower() ? "correct it in the store. \"raft-config status\" shows how to roll back"
                     : "correct it through the HTTP API of another replica. If no majority runs, first start a majority with "
                             + "QUARKUS_RAFT_CONFIG_STARTUP_VALUES=" + suspects.valuesBefore();
-            RaftConfigLog.LOG.applicationFailed(node.status().nodeName(), suspects.changes(), advice);
+            String cause = invalid.isEmpty() ? ""
+                    : "It can't use the stored value of " + PropertyName.shortened(invalid, name -> name) + ". ";
+            RaftConfigLog.LOG.applicationFailed(node.status().nodeName(), cause + suspects.changes(), advice);
         }
     }
 }

@@ -2,9 +2,12 @@ package io.quarkiverse.raftconfig.runtime.boot;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
 import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
@@ -12,6 +15,8 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
@@ -52,6 +57,23 @@ record StartInputFinder(Schema schema, ConfigReadTracker reads, RaftConfigSource
                 .orElse(state.oldestRevision());
         return new StartInputs(Math.max(fromRevision, state.oldestRevision()), changed,
                 StartInputs.fitting(reads.names().stream().filter(this::isMissing).sorted().toList()));
+    }
+
+    /**
+     * The stored names whose values the application has read, and that break a type or a constraint of this build.
+     *
+     * @param states that the start may have read
+     */
+    List<String> invalid(List<StateWithTrial> states, DeclaredValueValidator values) {
+        return reads.readFromStore().flatMap(name -> states.stream().flatMap(state -> winnerIn(state, name).stream()))
+                .filter(it -> !values.problemsWhereDeclared(it.name(), it.value()).isEmpty()).map(Property::name).distinct()
+                .sorted()
+                .toList();
+    }
+
+    private Optional<Property> winnerIn(StateWithTrial state, String plain) {
+        return Stream.concat(profiles.stream().map(it -> ParsedName.withProfile(it, plain)), Stream.of(plain))
+                .flatMap(name -> Stream.ofNullable(state.find(name))).findFirst();
     }
 
     /** A list or map may have its value in its elements. */

@@ -7,6 +7,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import jakarta.validation.Validator;
+
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.FailedStartCleanup;
@@ -27,6 +29,7 @@ import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.checks.TrialHealthMonitor;
 import io.quarkiverse.raftconfig.runtime.live.NonReloadableCreationDetector;
 import io.quarkiverse.raftconfig.runtime.live.ReloadEnvironment;
+import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
@@ -43,6 +46,7 @@ import io.quarkiverse.raftconfig.runtime.source.ProfileView;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.runtime.usage.HeldValues;
 import io.quarkiverse.raftconfig.runtime.usage.OutdatedValueFinder;
+import io.quarkiverse.raftconfig.runtime.usage.OverriddenNameFinder;
 import io.quarkiverse.raftconfig.runtime.usage.PropertyReaderFinder;
 import io.quarkiverse.raftconfig.runtime.usage.PropertyUsageAnalyzer;
 import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
@@ -65,6 +69,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
  * 5 answerOtherNodes     other nodes can ask the application about new values
  * 6 startHasEnded        the observers of the start have run, so the start has succeeded
  *   applicationStops     the node is no longer ready, and hands its work over
+ *   beansStop            if the start has failed, finds the stored values that the application can't use
  *   stop                 the last bean is gone, or a step has failed
  * </pre>
  *
@@ -95,6 +100,8 @@ public final class StartSequence {
     private volatile @Nullable ConfigParts configParts;
     private volatile @Nullable ApplicationParts applicationParts;
     private volatile @Nullable LocalRestart restart;
+    /** Checks single values even if the configuration could not be built. Null before step 2. */
+    private volatile @Nullable Function<Validator, DeclaredValueValidator> earlyChecks;
 
     /** @param node the result of {@link #startNode} */
     public StartSequence(EmbeddedNode node) {
@@ -171,8 +178,11 @@ public final class StartSequence {
         // Before any extension connects with a wrong password.
         UnreadableSecrets secrets = unreadableSecrets(parts, setup.profiles(), context::getValue, context::iterateNames);
         secrets.requireNoneOnFollower();
-        secrets.requireDeclaredTypes(new SecretTypeCheck(schema, builder, Thread.currentThread().getContextClassLoader()));
+        ClassLoader classes = Thread.currentThread().getContextClassLoader();
+        earlyChecks = validator -> new DeclaredValueValidator(schema, ConfigBuilderSettings.withConvertersOf(builder, classes),
+                builderSettings, validator, classes);
         sourceParts = parts;
+        secrets.requireDeclaredTypes(new SecretTypeCheck(schema, builder, classes), attempt::cannotUse);
         return source;
     }
 
@@ -241,7 +251,7 @@ public final class StartSequence {
                 profiles,
                 usage, dependents, hypothetical);
         var reports = new InstanceReports(node.fleet(), node.encryption(), parts.state().values(), profiles,
-                complete.components(), complete.warnings(), readers, usage, invalid);
+                complete.components(), complete.warnings(), readers, usage, invalid, new OverriddenNameFinder(usage, reads));
         applicationParts = new ApplicationParts(readers, new HeldValues(schema, dependents, readers, hypothetical), usage,
                 invalid, checks, reports);
         log.warnOfOverriddenFiles(usage);
@@ -321,6 +331,14 @@ public final class StartSequence {
         node.beginStop();
         reporter.applicationStops();
         node.delayStop(goOn);
+    }
+
+    /** The last moment at which the application's {@code validator} works. */
+    public void beansStop(Supplier<Validator> validator) {
+        Function<Validator, DeclaredValueValidator> checks = earlyChecks;
+        if (checks != null && hasSource()) {
+            sourceParts().attempt().findInvalidValues(sourceParts().state().get(), () -> checks.apply(validator.get()));
+        }
     }
 
     /** Stops the node within {@code shutdown.timeout}, however far the start has come. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -92,8 +93,11 @@ final class UnreadableSecrets implements LiveComponent {
         }
     }
 
-    /** @throws ConfigurationException without the value, if the start would fail because a secret has the wrong type */
-    void requireDeclaredTypes(SecretTypeCheck types) {
+    /**
+     * @param beforeFailure gets the stored name of that secret
+     * @throws ConfigurationException without the value, if the start would fail because a secret has the wrong type
+     */
+    void requireDeclaredTypes(SecretTypeCheck types, Consumer<String> beforeFailure) {
         StateWithTrial state = values.state().get();
         for (Property property : state.properties().values()) {
             String name = property.name();
@@ -101,6 +105,7 @@ final class UnreadableSecrets implements LiveComponent {
             boolean isSecret = stored != null && encryption.isSecret(stored);
             PropertyDeclaration place = isSecret && wouldBeRead(name, state) ? types.rejecting(name, property.value()) : null;
             if (place != null) {
+                beforeFailure.accept(name);
                 throw new ConfigurationException("The stored secret " + PropertyName.printable(name) + " of revision "
                         + property.revision() + " is not a valid " + place.type() + ", which " + place.declaredBy()
                         + " needs. Write a valid value.", Set.of(ParsedName.of(name).withoutProfile()));

@@ -42,9 +42,8 @@ public record SecretTypeCheck(Schema schema, SmallRyeConfigBuilder builder, Clas
     }
 
     private boolean converts(PropertyDeclaration declaration, String value) {
-        SmallRyeConfigBuilder converters = new SmallRyeConfigBuilder().forClassLoader(application);
-        converters.getConverters().putAll(builder.getConverters());
-        Converter<?> converter = new ValueConversion(converters.build(), application, false).of(declaration);
+        Converter<?> converter = new ValueConversion(ConfigBuilderSettings.withConvertersOf(builder, application), application,
+                false).of(declaration);
         try {
             if (converter != null) {
                 converter.convert(value);

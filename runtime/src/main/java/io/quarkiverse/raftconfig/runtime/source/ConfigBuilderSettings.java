@@ -38,6 +38,13 @@ public record ConfigBuilderSettings(List<Class<?>> converted, List<ConfigClass> 
                 QuarkusCompat.CURRENT.ignoredPaths(builder).stream().filter(it -> !it.startsWith("quarkus.")).toList());
     }
 
+    /** A configuration without sources that converts as the application's does. That one need not be complete. */
+    public static SmallRyeConfig withConvertersOf(SmallRyeConfigBuilder builder, ClassLoader application) {
+        SmallRyeConfigBuilder converters = new SmallRyeConfigBuilder().forClassLoader(application);
+        converters.getConverters().putAll(builder.getConverters());
+        return converters.build();
+    }
+
     /** Gives {@code builder} the converters of the application's {@code config}, and its ignored names. */
     public SmallRyeConfigBuilder applyTo(SmallRyeConfigBuilder builder, SmallRyeConfig config) {
         converted.forEach(type -> copyConverter(type, config, builder));

@@ -178,10 +178,14 @@ public final class ConfigReadTracker implements ConfigSourceInterceptor {
         return reads == null ? 0 : reads.later.get();
     }
 
-    /** The names whose last read was after the start, and has returned a stored value. */
+    /** The names whose last read has returned a stored value. */
+    public Stream<String> readFromStore() {
+        return seen.entrySet().stream().filter(it -> it.getValue().lastWasStored).map(Map.Entry::getKey);
+    }
+
+    /** As {@link #readFromStore}, if that read was after the start. */
     public Stream<String> readFromStoreSinceStart() {
-        return seen.entrySet().stream().filter(it -> it.getValue().lastWasStored && it.getValue().later.get() > 0)
-                .map(Map.Entry::getKey);
+        return readFromStore().filter(name -> readsSinceStart(name) > 0);
     }
 
     /** Whether the last read of {@code name} has returned another value. Not known after {@link #MANY} reads. */

@@ -235,6 +235,12 @@ public final class OverrideResolver {
         return source.showing(state, () -> value(nameInUse(plainName)));
     }
 
+    /** The elements of the list {@code plainName} in {@code state}, in their order. */
+    public List<Value> elementsIn(HypotheticalState state, String plainName) {
+        return source.showing(state, () -> config.getIndexedProperties(plainName).stream()
+                .filter(it -> plainName.equals(ParsedName.of(it).list())).flatMap(it -> Stream.ofNullable(value(it))).toList());
+    }
+
     /** Whether the name is that of an element of a list which the application reads as one value. */
     public boolean isHiddenByWhole(String plainName) {
         return ParsedName.of(plainName).list() != null && !nameInUse(plainName).equals(plainName);

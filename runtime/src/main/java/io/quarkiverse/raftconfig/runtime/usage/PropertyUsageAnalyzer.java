@@ -109,7 +109,8 @@ public final class PropertyUsageAnalyzer {
                 .collect(Collectors.partitioningBy(name -> name.contains("*")));
         Stream<String> prefixes = Objects.requireNonNull(byWildcard.get(true)).stream()
                 .map(name -> name.substring(0, name.indexOf('*')));
-        return UsedNames.of(Objects.requireNonNull(byWildcard.get(false)).stream(),
+        Stream<String> listing = schema.listsNames() ? Stream.of(UsedNames.LISTING) : Stream.empty();
+        return UsedNames.of(Stream.concat(Objects.requireNonNull(byWildcard.get(false)).stream(), listing),
                 Stream.concat(schema.platformPrefixes(), prefixes));
     }
 

@@ -1,9 +1,11 @@
 package io.quarkiverse.raftconfig.runtime.usage;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -74,17 +76,24 @@ public final class ReplacedValueFinder {
             return null;
         }
         String oldName = ParsedName.of(old.winner().name()).withoutProfile();
-        boolean hasSecret = deployed.isSecret(plain, old) || usageReporter.names().isSecret(oldName)
-                || EmbeddedPasswords.areIn(String.valueOf(old.text())) || isSecret.getAsBoolean();
-        // A whole list is not equal to one of its elements, even if their texts are.
-        boolean isSameForm = Objects.equals(ParsedName.of(oldName).list(), ParsedName.of(plain).list());
-        if (!hasSecret && isSameForm && written.value().equals(old.text())) {
+        boolean replacesElements = plain.equals(ParsedName.of(oldName).list());
+        List<OverrideResolver.Value> parts = replacesElements ? resolver.elementsIn(before, plain) : List.of(old);
+        String oldText = replacesElements ? asOneValue(parts) : old.text();
+        boolean hasSecret = parts.stream().anyMatch(it -> deployed.isSecret(plain, it))
+                || usageReporter.names().isSecret(oldName)
+                || EmbeddedPasswords.areIn(String.valueOf(oldText)) || isSecret.getAsBoolean();
+        // An element is not equal to its whole list, even if their texts are.
+        boolean isSameForm = replacesElements || Objects.equals(ParsedName.of(oldName).list(), ParsedName.of(plain).list());
+        if (!hasSecret && isSameForm && written.value().equals(oldText)) {
             return null;
         }
         boolean isShown = !hasSecret && shown != Shown.NONE && deployed.isKnown(plain)
-                && !deployed.isHidden(plain, old, shown == Shown.ALL);
-        return new ReplacedValue(isShown ? old.text() : null, forPeople(String.valueOf(old.winner().source())),
-                isOverride(old));
+                && parts.stream().noneMatch(it -> deployed.isHidden(plain, it, shown == Shown.ALL));
+        return new ReplacedValue(isShown ? oldText : null, forPeople(String.valueOf(old.winner().source())), isOverride(old));
+    }
+
+    private static String asOneValue(List<OverrideResolver.Value> elements) {
+        return elements.stream().map(it -> String.valueOf(it.text()).replace(",", "\\,")).collect(Collectors.joining(","));
     }
 
     /** Another source with a low ordinal may have the defaults of a library, so it is not an override. */

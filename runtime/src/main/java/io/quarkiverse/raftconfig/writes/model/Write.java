@@ -154,6 +154,11 @@ public record Write(Origin origin, WriteKind kind, Cause intent, Transaction tra
         return choices.get(rule) == choice;
     }
 
+    /** Whether it may store names that only a later release knows. */
+    public boolean acceptsUnknownNames() {
+        return chooses(WriteRule.KNOWN_NAMES, WriteRule.Choice.ACCEPT);
+    }
+
     /** Whether it only checks its changes now: as a dry run, or because they wait for an approval. */
     public boolean isOnlyChecked() {
         return is(Option.DRY_RUN) || is(Option.PROPOSED);

@@ -32,7 +32,7 @@ public enum WriteRule {
     NAMES(Stage.BEFORE_READ),
     /** As {@link #NAMES}, and values have the types and constraints that the application declares. */
     TYPES(Stage.BEFORE_READ),
-    /** As {@link #TYPES}, a mapping has each name below its prefix, and a flag stays one. */
+    /** As {@link #TYPES}, a mapping has each new name below its prefix unless {@code unknown=accept}, and a flag stays one. */
     NEW_VALUES(Stage.BEFORE_READ),
     /** The caller may write the properties that the write turns out to change. */
     RIGHTS(Stage.BEFORE_READ),

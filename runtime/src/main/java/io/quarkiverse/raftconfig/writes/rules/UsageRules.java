@@ -39,7 +39,7 @@ public record UsageRules(WriteValidator validator, Write write, WriteContext con
         // A follower checks its own names itself, and a new build may write them before it is announced.
         boolean isExempt = write.origin() == Write.Origin.FOLLOWER
                 && (!checkResults.areComplete() || !write.kind().policy().hasNewValues());
-        if (!isExempt && !write.chooses(WriteRule.KNOWN_NAMES, Choice.ACCEPT)) {
+        if (!isExempt && !write.acceptsUnknownNames()) {
             refuse(write.kind().mayRepeatValues() ? withoutSameValues().toList() : write.changes(), name -> {
                 CodedReason unknown = checkResults.byBuild() == null ? null : whyUnknown(name);
                 return unknown == null ? whyUnconfirmed(name) : unknown;

@@ -61,8 +61,12 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
         return nameProblem(new Change(name, "", Expectation.none())) == null;
     }
 
-    /** Why an import can't contain {@code change}; null if it can. */
-    public @Nullable CodedReason problem(Change change) {
+    /**
+     * Why an import can't contain {@code change}; null if it can.
+     *
+     * @param acceptsUnknown whether the name may be one that only a later release maps
+     */
+    public @Nullable CodedReason problem(Change change, boolean acceptsUnknown) {
         Change meant = RecordKind.meant(change);
         try {
             checkSizes(meant);
@@ -70,7 +74,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
             return tooLarge.violations().get(0).reason();
         }
         List<CodedViolation> violations = new ArrayList<>();
-        addProblems(violations, meant, this::problemsOfNewValue, names()::isSecret);
+        addProblems(violations, meant, (name, value) -> problemsOfNewValue(name, value, acceptsUnknown), names()::isSecret);
         return violations.isEmpty() ? null
                 : violations.get(0).reason()
                         .withMessage(violations.stream().map(CodedViolation::message).collect(Collectors.joining("; ")));
@@ -105,14 +109,20 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
     void checkNewValues(Write write, WriteContext context) {
         boolean mayBeNew = write.kind().policy().hasNewValues();
         check(write, context, (name, value) -> mayBeNew && !isStoredOrPlanned(name, value, context.visible())
-                ? problemsOfNewValue(name, value)
-                : values.problems(name, value), IMPORT_VIOLATIONS_MAX);
+                ? problemsOfNewValue(name, value, write.acceptsUnknownNames())
+                : problems(name, value, true), IMPORT_VIOLATIONS_MAX);
         checkFlags(write, context);
     }
 
-    private List<CodedReason> problemsOfNewValue(String name, String value) {
-        List<CodedReason> problems = values.problems(name, value);
+    private List<CodedReason> problemsOfNewValue(String name, String value, boolean acceptsUnknown) {
+        List<CodedReason> problems = problems(name, value, acceptsUnknown);
         return problems.isEmpty() ? values.likelyMistakes(name, value) : problems;
+    }
+
+    /** An unknown name below a mapping does no harm, because the config source hides it from this build. */
+    private List<CodedReason> problems(String name, String value, boolean acceptsUnknown) {
+        return values.problems(name, value).stream().filter(it -> !(acceptsUnknown && it.is(ReasonCode.UNMAPPED_NAME)))
+                .toList();
     }
 
     /** Such a value is not new: the temporary write of a follower repeats it as the value to which the property returns. */

@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.fleet.checks.model.FailedReader;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
 import io.quarkiverse.raftconfig.fleet.checks.model.OutdatedInstances;
+import io.quarkiverse.raftconfig.fleet.checks.model.OverriddenNames;
 import io.quarkiverse.raftconfig.fleet.checks.model.PropertyCheckResult;
 import io.quarkiverse.raftconfig.fleet.checks.model.PropertyUsage;
 import io.quarkiverse.raftconfig.fleet.checks.model.ReplacedValue;
@@ -79,6 +80,10 @@ public final class GoldenFrames {
         golden.put(new FeedFrame.Starts(start, List.of(failedStart)),
                 "00 02 0f 00000081 01 " + startHex + "00 00000001 " + startHex + "03 "
                         + "00 01 0000000000000003 00000001 00000001 78 00000001 00000001 79");
+        golden.put(
+                new FeedFrame.Starts(null,
+                        List.of(failedStart.withInputs(new StartInputs(3, List.of(), List.of(), List.of("z"))))),
+                "00 03 0f 0000004f 00 00000001 " + startHex + "03 01 0000000000000003 00000000 00000000 00000001 00000001 7a");
         golden.put(new FeedFrame.Resume(CLUSTER, null, false), "00 01 02 00000011 " + CLUSTER_HEX + " 00");
         golden.put(new FeedFrame.Resume(CLUSTER, null, true), "00 02 02 00000012 " + CLUSTER_HEX + " 00 01");
         golden.put(new FeedFrame.Resume(CLUSTER, new ResumePoint(7, -2, 3), false),
@@ -317,6 +322,12 @@ public final class GoldenFrames {
         golden.put(new FeedFrame.Builds(List.of(build), new TreeMap<>(Map.of(build, withNames))),
                 "00 04 09 00000032 00000001 00000001 61 00000002 6263 "
                         + "00000001 00000001 61 00000002 6263 00000000 00000000 00000002 81e73f52 dffe2a63");
+        BuildConstraints withOverrides = new BuildConstraints(new TreeMap<>(), new TreeSet<>(), withNames.used(),
+                OverriddenNames.of("n", List.of("x")));
+        golden.put(new FeedFrame.Builds(List.of(build), new TreeMap<>(Map.of(build, withOverrides)), build, null),
+                "00 06 09 0000004f 00000001 00000001 61 00000002 6263 "
+                        + "00000001 00000001 61 00000002 6263 00000000 00000000 00000002 81e73f52 dffe2a63 "
+                        + "00000001 61 00000002 6263 00 00000001 00000001 6e 00000001 81e73f52");
         golden.put(
                 new FeedFrame.Answer(8,
                         new FeedResponse.Awaited(3, 2, 1,

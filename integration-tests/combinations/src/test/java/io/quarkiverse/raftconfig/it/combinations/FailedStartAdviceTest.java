@@ -143,6 +143,24 @@ class FailedStartAdviceTest {
     }
 
     @Test
+    void aValueThatTheInstanceCannotUseIsOfferedFirstUntilItIsCorrected() {
+        // given a value that the next build rejects, and five changes after it
+        report(Outcome.GOOD, null);
+        List<String> names = IntStream.range(0, 6).mapToObj(it -> "%orders.size-" + it).toList();
+        store(names.toArray(String[]::new));
+
+        // when that build fails
+        report(Outcome.FAILED, new StartInputs(1, names, List.of(), List.of("%orders.size-0", "%billing.size")));
+
+        // then
+        assertThat(failure().get("invalid").findValuesAsText("name")).containsExactly("%orders.size-0");
+        assertThat(rollbacks()).startsWith("%orders.size-0");
+        assertThat(failure().get("runningBuilds")).isEmpty();
+        store("%orders.size-0");
+        assertThat(failure().has("invalid")).isFalse();
+    }
+
+    @Test
     void noSharedSecretAndNoHalfOfALoginIsOffered() {
         // given a rotated login, a shared secret, and a name that is the beginning of another one
         report(Outcome.GOOD, null);

@@ -244,6 +244,16 @@ final class Installation {
         return node;
     }
 
+    /** With the list by element among its defaults, as a YAML file has it. */
+    WiredNode startOrdersWithList(String name, List<String> elements) {
+        return follow(new Deployment("orders",
+                List.of(new PropertyDeclaration(name, ValueType.of(List.class.getName(), ValueType.of(String.class)), false,
+                        true,
+                        "orders", "field", false, null, List.of())),
+                IntStream.range(0, elements.size()).boxed().collect(Collectors.toMap(i -> name + "[" + i + "]", elements::get)),
+                List.of(), List.of(), null));
+    }
+
     Deployment shop() {
         return deployment("shop", String.class,
                 List.of(new PropertyDeclaration(REQUIRED, ValueType.of(String.class), false, true, "shop",

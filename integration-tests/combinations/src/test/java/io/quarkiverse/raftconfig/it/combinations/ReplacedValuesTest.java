@@ -104,6 +104,19 @@ class ReplacedValuesTest {
     }
 
     @Test
+    void aWholeListReplacesAllItsElements() {
+        installation.startOrdersWithList("countries", List.of("DE", "FR", "A,B"));
+
+        assertThat(replaced(json(dryRunOfCountries("DE"))))
+                .containsExactly("orders DE,FR,A\\,B defaults");
+        assertThat(replaced(json(dryRunOfCountries("DE,FR,A\\,B")))).isEmpty();
+    }
+
+    private static Exchange dryRunOfCountries(String value) {
+        return put("%orders.countries", value).query("dryRun", true);
+    }
+
+    @Test
     void aDryRunDoesNotShowWhetherASecretWasGuessed() {
         startOrders();
 

@@ -2607,8 +2607,8 @@ components:
       name: unknown
       in: query
       description: >-
-        With `accept`, store an own property of another application although none of its running builds knows the name. For a name that
-        its next release adds.
+        With `accept`, store a property although the running builds of its application don't know the name. For a name that its next release
+        adds.
       schema: {type: string, enum: [accept]}
     RaftConfigIfUnchecked:
       name: unchecked
@@ -2983,6 +2983,17 @@ components:
         The other applications that have made only some of their checks: because they were late, have an earlier version of the extension,
         or would need the value of a secret. Missing if there is none.
       items: {type: string}
+    RaftConfigOverriddenOn:
+      type: array
+      description: >-
+        In responses to writes, some of the instances that don't get the new value, because their environment or another stronger source has
+        the name. Missing if none is known.
+      items:
+        type: object
+        required: [application, node]
+        properties:
+          application: {type: string}
+          node: {type: string}
     RaftConfigUsedBy:
       type: array
       description: >-
@@ -3039,6 +3050,10 @@ components:
           type: array
           description: One entry for each application and set of profiles, also if no instance runs. Sorted by application.
           items: {$ref: '#/components/schemas/RaftConfigFailedStarts'}
+        unread:
+          type: array
+          description: Up to 100 stored properties that no running build reads, although one has their profile. Missing from an earlier version.
+          items: {type: string}
         notRunning:
           type: array
           description: >-
@@ -3120,6 +3135,16 @@ components:
           type: array
           description: The required properties for which the latest of them had no value. Missing if none is known.
           items: {type: string}
+        invalid:
+          type: array
+          description: The stored properties whose present values the latest of them could not use, by its types and constraints. Missing if none is known.
+          items:
+            type: object
+            required: [name, secret]
+            properties:
+              name: {type: string}
+              secret: {type: boolean}
+        runningBuilds: {type: array, description: The ids of the builds of this application that run now., items: {type: string}}
         lastGood: {$ref: '#/components/schemas/RaftConfigGoodStart'}
     RaftConfigFailedStart:
       type: object
@@ -3278,6 +3303,15 @@ components:
             type: object
             required: [node, values]
             properties: {node: {type: string}, values: {type: string, description: '`none`, or a revision.'}}
+        overridden:
+          type: array
+          description: Up to 100 stored properties for which instances get another value, from their environment or another stronger source. Missing if none is known.
+          items:
+            type: object
+            required: [name, nodes]
+            properties:
+              name: {type: string}
+              nodes: {type: array, description: Some of these instances., items: {type: string}}
         warnings:
           type: array
           description: 'Problems with the settings of instances, such as a misspelled name. Missing if nothing is known.'
@@ -3557,6 +3591,7 @@ components:
         remaining: {$ref: '#/components/schemas/RaftConfigRemaining'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
         usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
+        overriddenOn: {$ref: '#/components/schemas/RaftConfigOverriddenOn'}
         revealed: {type: boolean, description: '`true` if `secret=false` has made this secret readable, otherwise missing. Only in responses to writes.'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
@@ -3845,6 +3880,7 @@ components:
         remaining: {$ref: '#/components/schemas/RaftConfigRemaining'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
         usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
+        overriddenOn: {$ref: '#/components/schemas/RaftConfigOverriddenOn'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
         needsAdmin: {$ref: '#/components/schemas/RaftConfigNeedsAdmin'}
@@ -3885,6 +3921,7 @@ components:
         remaining: {$ref: '#/components/schemas/RaftConfigRemaining'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
         usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
+        overriddenOn: {$ref: '#/components/schemas/RaftConfigOverriddenOn'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
         needsAdmin: {$ref: '#/components/schemas/RaftConfigNeedsAdmin'}
@@ -4085,6 +4122,7 @@ components:
         remaining: {$ref: '#/components/schemas/RaftConfigRemaining'}
         ignoredBy: {$ref: '#/components/schemas/RaftConfigIgnoredBy'}
         usedBy: {$ref: '#/components/schemas/RaftConfigUsedBy'}
+        overriddenOn: {$ref: '#/components/schemas/RaftConfigOverriddenOn'}
         needsTrial: {$ref: '#/components/schemas/RaftConfigNeedsTrial'}
         needsApproval: {$ref: '#/components/schemas/RaftConfigNeedsApproval'}
         needsAdmin: {$ref: '#/components/schemas/RaftConfigNeedsAdmin'}

@@ -17,7 +17,6 @@ import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.properties.command.StoreLimits;
-import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
@@ -30,10 +29,16 @@ import io.quarkiverse.raftconfig.rest.http.ApiCall;
 import io.quarkiverse.raftconfig.rest.http.Json;
 import io.quarkiverse.raftconfig.rest.http.Responses;
 import io.quarkiverse.raftconfig.rest.properties.EffectViews;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.smallrye.mutiny.Uni;
 
-/** Lists the running applications, and those that don't run or can't start. */
-public record ApplicationList(Fleet fleet, ApplicationTokens tokens, StoreLimits limits, NameRules names) {
+/**
+ * Lists the running applications, and those that don't run or can't start.
+ *
+ * @param here the build of this node, which {@code usage} describes
+ */
+public record ApplicationList(Fleet fleet, ApplicationTokens tokens, StoreLimits limits, ApplicationBuild here,
+        UsageReporter usage) {
 
     /** The same threshold as in k8s/monitoring/alerts.yaml. */
     private static final double NEARLY_FULL = 0.9;
@@ -43,10 +48,14 @@ public record ApplicationList(Fleet fleet, ApplicationTokens tokens, StoreLimits
         caller.requireAny();
         call.throwIfInvalid();
         return RunningInstances.of(fleet).map(running -> {
-            ObjectNode view = view(running.census(), caller);
+            ClientVisibleState state = fleet.node().state().visible();
+            IneffectiveValues values = new IneffectiveValues(
+                    state.table().properties().keySet().stream().filter(caller.rights()::mayRead),
+                    fleet.knownApplications().buildConstraints());
+            ObjectNode view = view(running.census(), caller, values);
+            values.unread(running.census().builds().keySet(), here, usage).forEach(view.putArray("unread")::add);
             running.missingMembers().forEach(view.putArray("missingMembers")::add);
             addFailedStarts(view.putArray("failedStarts"), running.census(), caller);
-            ClientVisibleState state = fleet.node().state().visible();
             notRunning(state, running.census().builds().keySet()).filter(it -> maySee(caller, it))
                     .forEach(view.putArray("notRunning")::add);
             ArrayNode invalid = view.putArray("invalidTokens");
@@ -70,7 +79,8 @@ public record ApplicationList(Fleet fleet, ApplicationTokens tokens, StoreLimits
     }
 
     private void addFailedStarts(ArrayNode list, FeedFrame.Census census, Caller caller) {
-        FailedStartViews views = new FailedStartViews(fleet.node().state().visible(), census.builds(), names, caller.rights());
+        FailedStartViews views = new FailedStartViews(fleet.node().state().visible(), census.builds(), usage.names(),
+                caller.rights());
         MembershipOperations.applicationsOf(fleet).starts().failures().stream()
                 .filter(failed -> maySee(caller, failed.latest().build().application())).map(views::view).forEach(list::add);
     }
@@ -88,7 +98,7 @@ public record ApplicationList(Fleet fleet, ApplicationTokens tokens, StoreLimits
         return caller.rights().coverAll(Right.READ, ParsedName.withProfile(application, ""));
     }
 
-    private ObjectNode view(FeedFrame.Census census, Caller caller) {
+    private ObjectNode view(FeedFrame.Census census, Caller caller, IneffectiveValues values) {
         SortedMap<String, SortedMap<ApplicationBuild, BuildInstances>> byName = new TreeMap<>();
         census.builds().forEach((build, instances) -> {
             if (!build.equals(ApplicationBuild.UNKNOWN) && maySee(caller, build.application())) {
@@ -97,13 +107,14 @@ public record ApplicationList(Fleet fleet, ApplicationTokens tokens, StoreLimits
         });
         ObjectNode view = Json.object().put("revision", fleet.node().state().revision());
         ArrayNode list = view.putArray("applications");
-        byName.forEach((name, builds) -> add(list.addObject().put("name", name), builds));
+        byName.forEach((name, builds) -> add(list.addObject().put("name", name), builds, values));
         BuildInstances unknown = census.builds().get(ApplicationBuild.UNKNOWN);
         return view.put("unknown", unknown == null ? 0 : unknown.count()).put("sharedToken",
                 census.builds().values().stream().mapToLong(BuildInstances::withSharedToken).sum());
     }
 
-    private static void add(ObjectNode application, SortedMap<ApplicationBuild, BuildInstances> builds) {
+    private static void add(ObjectNode application, SortedMap<ApplicationBuild, BuildInstances> builds,
+            IneffectiveValues values) {
         BuildInstances all = builds.values().stream().reduce(BuildInstances::and).orElseThrow();
         ArrayNode list = application.put("instances", all.count()).put("lowestRevision", all.lowestRevision())
                 .put("sharedToken", all.withSharedToken())
@@ -120,8 +131,10 @@ public record ApplicationList(Fleet fleet, ApplicationTokens tokens, StoreLimits
                     failed.addObject().put("place", reader.place()).put("reason", reader.reason()).put("instances", count),
                     "names", instances.rejectedNames().getOrDefault(reader, List.of())));
             EffectViews.addIfAny(view, "warnings", instances.warnings());
+            values.overriddenIn(build).forEach((name, nodes) -> EffectViews
+                    .addIfAny(view.withArray("overridden").addObject().put("name", name), "nodes", nodes));
             instances.startupValues().forEach(
-                    (node, values) -> view.withArray("startupValues").addObject().put("node", node).put("values", values));
+                    (node, setting) -> view.withArray("startupValues").addObject().put("node", node).put("values", setting));
         });
     }
 }

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
+import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
@@ -62,6 +64,10 @@ record FailedStartViews(ClientVisibleState state, Map<ApplicationBuild, BuildIns
                 .put("outcome", start.outcome().name().toLowerCase(Locale.ROOT)));
         view.put("changedSinceFailure", hasChangedSince(latest, state));
         failed.missing().forEach(name -> view.withArray("missing").add(name));
+        failed.invalid(state).stream().filter(it -> rights.mayRead(it.name())).forEach(it -> view.withArray("invalid")
+                .addObject().put("name", it.name()).put("secret", SecretClassifier.isStoredSecret(it, names)));
+        running.keySet().stream().filter(it -> it.application().equals(build.application())).map(ApplicationBuild::id)
+                .forEach(view.putArray("runningBuilds")::add);
         InstanceStart good = failed.lastGood();
         if (good != null) {
             addChanges(view.putObject("lastGood").put("revision", good.revision()).put("build", good.build().id()), failed,
@@ -85,9 +91,11 @@ record FailedStartViews(ClientVisibleState state, Map<ApplicationBuild, BuildIns
         ClientVisibleState history = stateFor(failed.latest().build(), state);
         String own = ParsedName.withProfile(failed.latest().build().application(), "");
         List<Suspect> all = failed.suspects(history);
+        Set<String> invalid = failed.invalid(state).stream().map(Property::name).collect(Collectors.toSet());
         // With equal evidence, the step that can do less harm is the first.
         List<Suspect> shown = all.stream().filter(it -> rights.mayRead(it.name()))
-                .sorted(Comparator.<Suspect, Evidence> comparing(it -> evidence(it, failed))
+                .sorted(Comparator.<Suspect, Boolean> comparing(it -> !invalid.contains(it.name()))
+                        .thenComparing(it -> evidence(it, failed))
                         .thenComparing(it -> !it.name().startsWith(own)).thenComparing(this::isSecret))
                 .limit(CHANGES_MAX).toList();
         ArrayNode changes = view.putArray("changes");
@@ -96,7 +104,7 @@ record FailedStartViews(ClientVisibleState state, Map<ApplicationBuild, BuildIns
         view.put("complete", isInHistory && shown.size() == all.size());
         ArrayNode prefixes = view.putArray("rollbackPrefixes");
         if (isInHistory) {
-            rollbackPrefixes(shown, failed, own, history.differingFrom(goodRevision, name -> true).keySet()).stream()
+            rollbackPrefixes(shown, failed, invalid, own, history.differingFrom(goodRevision, name -> true).keySet()).stream()
                     .filter(prefix -> rights.coverAll(Right.WRITE, prefix)).forEach(prefixes::add);
         }
     }
@@ -131,14 +139,15 @@ record FailedStartViews(ClientVisibleState state, Map<ApplicationBuild, BuildIns
 
     /**
      * Single properties first. All own properties are the last step, and only if the single steps leave out one of them. If a
-     * value is missing, no other change matters yet.
+     * value is missing, no change matters yet that is not known to be invalid.
      *
      * @param differing all names that a rollback could change
      */
-    private List<String> rollbackPrefixes(List<Suspect> suspects, FailedStarts failed, String own, Set<String> differing) {
+    private List<String> rollbackPrefixes(List<Suspect> suspects, FailedStarts failed, Set<String> invalid, String own,
+            Set<String> differing) {
         boolean lacksValue = !failed.missing().isEmpty();
         List<String> prefixes = new ArrayList<>(suspects.stream()
-                .filter(it -> !lacksValue || evidence(it, failed) == Evidence.MISSING)
+                .filter(it -> !lacksValue || invalid.contains(it.name()) || evidence(it, failed) == Evidence.MISSING)
                 .filter(it -> mayGoBackAlone(it, it.name().startsWith(own), failed, suspects)).map(Suspect::name)
                 // A rollback takes a prefix, so db.url would also take db.url-password.
                 .filter(name -> differing.stream().noneMatch(it -> it.startsWith(name) && !it.equals(name)))

@@ -30,7 +30,7 @@ final class HttpHints {
             case PROTECTED_SETTING -> "See GET /schema";
             case NEEDS_APPLICATION -> "Add the parameter application";
             case UNCONFIRMED_SETTING -> "To store it anyway, add unknown=accept";
-            case UNKNOWN_NAME -> "To store it for a later release, add unknown=accept";
+            case UNKNOWN_NAME, UNMAPPED_NAME -> "To store it for a later release, add unknown=accept";
             case UNUSED_NAME ->
                 reason.arguments().containsKey("variable") ? null : "To import it anyway, leave out unused=reject";
             case GROUP_INCOMPLETE -> "Use PATCH /properties, a transaction or an import";

@@ -76,6 +76,7 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
         List<CodedViolation> reasons = leaveOutDrift(drifted.apply(differences), differences);
 
         Set<String> parts = new TreeSet<>(options.replaces() ? List.of() : lists.partsOfTexts());
+        boolean acceptsUnknown = file.withoutChanges().acceptsUnknownNames();
         List<Change> changes = new ArrayList<>();
         List<Change> removals = new ArrayList<>();
         for (Change change : differences) {
@@ -85,7 +86,7 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
             } else if (!parts.contains(change.name())) {
                 CodedReason problem = rights.needAdminFor(change.name()) ? ReasonCode.NEEDS_ADMIN.of()
                         : secrets.isEncrypted(change.name(), value) ? ReasonCode.ENCRYPTED_BY_OTHER_TOOL.of()
-                                : validator.problem(change);
+                                : validator.problem(change, acceptsUnknown);
                 if (problem != null && problem.is(ReasonCode.VALUE_HAS_EXPRESSION) && secrets.isSecret(change.name())) {
                     // The usual advice would put a password into the file.
                     problem = problem.withMessage("is a secret that the file takes from ${...}, which the store can't resolve");

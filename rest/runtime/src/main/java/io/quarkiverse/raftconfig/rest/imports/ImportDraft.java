@@ -125,7 +125,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
     private static Function<Change, @Nullable CodedReason> untried(PropertyFiles.Import file, ClientVisibleState state,
             WriteValidator validator) {
         WriteRequest request = file.request();
-        Write empty = request.write(ImportWrite.KIND, request.transaction(null, List.of()));
+        Write empty = file.withoutChanges();
         RequiredTrials trials = new RequiredTrials(validator);
         return change -> request.isDryRun() && !file.options().skipsRefused() ? null : trials.problem(change, empty, state);
     }
@@ -135,7 +135,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         return file.values().entrySet().stream().map(it -> new Change(it.getKey(), it.getValue(), Expectation.none()))
                 .filter(it -> file.options().covers(it.name()) && !secrets.isSecret(it.name())
                         && secrets.now().get(it.name()).filter(stored -> stored.value().equals(it.value())).isPresent()
-                        && !file.request().caller().rights().needAdminFor(it.name()) && validator.problem(it) == null)
+                        && !file.request().caller().rights().needAdminFor(it.name()) && validator.problem(it, true) == null)
                 .toList();
     }
 

@@ -115,6 +115,11 @@ public final class PropertyFiles {
         SortedMap<String, @Nullable String> values() {
             return content.values();
         }
+
+        /** Has the options of the request. */
+        Write withoutChanges() {
+            return request.write(ImportWrite.KIND, request.transaction(null, List.of()));
+        }
     }
 
     public Uni<ResponseBuilder> export(ApiCall call) {

@@ -94,6 +94,9 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
         private final Map<String, @Nullable Property> written;
         private final Set<String> existed;
         private final CombinedCheckResults checkResults;
+        private final List<Map.Entry<ApplicationBuild, BuildConstraints>> overriding = buildConstraints.get().entrySet()
+                .stream()
+                .filter(it -> !it.getValue().overrides().isEmpty()).toList();
         private @Nullable HypotheticalState after;
         private @Nullable ReplacedValueFinder replacedHere;
 
@@ -131,6 +134,17 @@ public record EffectViews(UsageReporter usageReporter, ApplicationChecks values,
             if (checkResults.byBuild() != null) {
                 addUsers(view.putArray("usedBy"), all);
             }
+            if (written.get(name) != null) {
+                addOverridingInstances(view, name);
+            }
+        }
+
+        /** Only one instance of each build was asked, and the others may have another environment. */
+        private void addOverridingInstances(ObjectNode view, String name) {
+            overriding.stream().filter(it -> it.getKey().mayReadOneOf(List.of(name)))
+                    .forEach(it -> it.getValue().overrides().nodesThatOverride(name).forEach(node -> view
+                            .withArray("overriddenOn").addObject().put("application", it.getKey().application())
+                            .put("node", node)));
         }
 
         /** Adds the deployed values that {@code property} replaces. */

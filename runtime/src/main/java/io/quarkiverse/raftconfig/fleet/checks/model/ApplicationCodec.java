@@ -180,12 +180,29 @@ public final class ApplicationCodec {
 
     /** Constraints can't get more fields, because others follow them. So these are appended to the whole announcement. */
     public static void writeUsedNames(ByteWriter out, SortedMap<ApplicationBuild, BuildConstraints> all) {
-        all.values().forEach(it -> out.all(it.used().checksums(), ByteWriter::i32));
+        all.values().forEach(it -> write(out, it.used()));
     }
 
     public static void readUsedNames(ByteReader in, SortedMap<ApplicationBuild, BuildConstraints> into) {
-        into.replaceAll((build, it) -> new BuildConstraints(it.held(), it.keys(),
-                UsedNames.ofChecksums(in.all(4, ByteReader::i32).stream().mapToInt(Integer::intValue))));
+        into.replaceAll((build, it) -> new BuildConstraints(it.held(), it.keys(), usedNames(in)));
+    }
+
+    /** Appended to the whole announcement, like the used names. */
+    public static void writeOverrides(ByteWriter out, SortedMap<ApplicationBuild, BuildConstraints> all) {
+        all.values().forEach(it -> writeMap(out, it.overrides().byNode(), ByteWriter::string, ApplicationCodec::write));
+    }
+
+    public static void readOverrides(ByteReader in, SortedMap<ApplicationBuild, BuildConstraints> into) {
+        into.replaceAll((build, it) -> new BuildConstraints(it.held(), it.keys(), it.used(),
+                new OverriddenNames(map(in, ApplicationCodec::text, ApplicationCodec::usedNames))));
+    }
+
+    private static void write(ByteWriter out, UsedNames names) {
+        out.all(names.checksums(), ByteWriter::i32);
+    }
+
+    private static UsedNames usedNames(ByteReader in) {
+        return UsedNames.ofChecksums(in.all(4, ByteReader::i32).stream().mapToInt(Integer::intValue));
     }
 
     public static void write(ByteWriter out, InstanceStart start) {
@@ -215,6 +232,18 @@ public final class ApplicationCodec {
             throw new MalformedException("a start with too many names");
         }
         return start.withInputs(inputs);
+    }
+
+    /** Appended after the inputs of all starts, in version 3 of the frame. */
+    public static void writeInvalid(ByteWriter out, InstanceStart start) {
+        StartInputs inputs = start.inputs();
+        out.all(inputs == null ? List.<String> of() : inputs.invalid(), ByteWriter::string);
+    }
+
+    public static InstanceStart withInvalid(ByteReader in, InstanceStart start) {
+        List<String> invalid = in.all(4, ByteReader::string);
+        StartInputs inputs = start.inputs();
+        return inputs == null ? start : start.withInputs(inputs.withInvalid(invalid));
     }
 
     public static void write(ByteWriter out, StaleReader stale) {

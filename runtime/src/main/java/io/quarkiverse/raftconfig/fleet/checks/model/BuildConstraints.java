@@ -13,16 +13,17 @@ import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
- * The facts about the instances of a build that restrict a write: which properties some instance holds or uses, and which
- * encryption keys all instances have. A write asks only one instance of each build, which may hang, and these facts can differ
- * between instances. So every instance announces them in advance.
+ * The facts about the instances of a build that restrict a write: which properties some instance holds, uses or overrides, and
+ * which encryption keys all instances have. A write asks only one instance of each build, which may hang, and these facts can
+ * differ between instances. So every instance announces them in advance.
  *
  * @param held by name, a place that holds it on some instance, because it has run there after the start. A name also stands for
  *        its elements. The first {@link #HELD_MAX}
  * @param keys the ids of the keys for secrets that every instance has
  * @param used the names that some instance may use
  */
-public record BuildConstraints(SortedMap<String, String> held, SortedSet<Integer> keys, UsedNames used) {
+public record BuildConstraints(SortedMap<String, String> held, SortedSet<Integer> keys, UsedNames used,
+        OverriddenNames overrides) {
 
     /** With these limits, the announcement of the most builds fits into one message. */
     private static final int HELD_MAX = 32;
@@ -35,6 +36,11 @@ public record BuildConstraints(SortedMap<String, String> held, SortedSet<Integer
                 it -> first.put(it.getKey(), it.getValue().substring(0, Math.min(it.getValue().length(), PLACE_LENGTH_MAX))));
         held = Collections.unmodifiableSortedMap(first);
         keys = Collections.unmodifiableSortedSet(new TreeSet<>(keys.stream().limit(KEYS_MAX).toList()));
+    }
+
+    /** Without overrides. */
+    public BuildConstraints(SortedMap<String, String> held, SortedSet<Integer> keys, UsedNames used) {
+        this(held, keys, used, OverriddenNames.NONE);
     }
 
     /** With what an earlier version announces. */
@@ -51,7 +57,7 @@ public record BuildConstraints(SortedMap<String, String> held, SortedSet<Integer
         either.putAll(held);
         SortedSet<Integer> both = new TreeSet<>(keys);
         both.retainAll(other.keys);
-        return new BuildConstraints(either, both, used.and(other.used));
+        return new BuildConstraints(either, both, used.and(other.used), overrides.and(other.overrides));
     }
 
     /** Combines what several nodes have announced. */

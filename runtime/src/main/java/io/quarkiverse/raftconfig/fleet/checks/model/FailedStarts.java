@@ -8,6 +8,7 @@ import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
@@ -41,6 +42,17 @@ public record FailedStarts(@Nullable InstanceStart lastGood, List<InstanceStart>
     public List<String> missing() {
         StartInputs inputs = latest().inputs();
         return inputs == null ? List.of() : inputs.missing();
+    }
+
+    /**
+     * The stored properties whose values the latest start could not use, unless they have changed since. They need not differ
+     * from the last good start, whose build may have been less strict.
+     */
+    public List<Property> invalid(ClientVisibleState state) {
+        StartInputs inputs = latest().inputs();
+        return inputs == null ? List.of()
+                : inputs.invalid().stream().filter(name -> latest().build().mayReadOneOf(List.of(name)))
+                        .flatMap(name -> state.get(name).stream()).filter(it -> it.revision() <= latest().revision()).toList();
     }
 
     /**

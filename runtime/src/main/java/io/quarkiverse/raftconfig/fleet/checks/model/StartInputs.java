@@ -9,8 +9,9 @@ import java.util.stream.Stream;
  * @param fromRevision the first revision that {@code changed} covers
  * @param changed the stored names that the instance uses, among those that were changed from that revision on
  * @param missing required properties that had no value, without profiles
+ * @param invalid the stored names whose values break a type or a constraint of the instance
  */
-public record StartInputs(long fromRevision, List<String> changed, List<String> missing) {
+public record StartInputs(long fromRevision, List<String> changed, List<String> missing, List<String> invalid) {
 
     /** For each list. Members keep the reports of many starts in memory. */
     public static final int CHARACTERS_MAX = 4_096;
@@ -18,11 +19,21 @@ public record StartInputs(long fromRevision, List<String> changed, List<String> 
     public StartInputs {
         changed = List.copyOf(changed);
         missing = List.copyOf(missing);
+        invalid = List.copyOf(invalid);
     }
 
-    /** Whether both lists are within {@link #CHARACTERS_MAX}. */
+    /** With what an earlier version reports. */
+    public StartInputs(long fromRevision, List<String> changed, List<String> missing) {
+        this(fromRevision, changed, missing, List.of());
+    }
+
+    public StartInputs withInvalid(List<String> names) {
+        return new StartInputs(fromRevision, changed, missing, fitting(names));
+    }
+
+    /** Whether all lists are within {@link #CHARACTERS_MAX}. */
     boolean isWithinLimit() {
-        return Stream.of(changed, missing).allMatch(names -> fitting(names).size() == names.size());
+        return Stream.of(changed, missing, invalid).allMatch(names -> fitting(names).size() == names.size());
     }
 
     /** As many of the first names as one list may have. */

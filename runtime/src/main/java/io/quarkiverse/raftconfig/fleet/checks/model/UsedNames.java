@@ -26,6 +26,9 @@ public final class UsedNames {
     /** Of an instance that still starts, has an earlier version, or uses too many names. */
     public static final UsedNames ANY = new UsedNames(new int[] { checksumOfPrefix("") });
 
+    /** Stands among the names if code lists the names of its configuration, and so may find any. Part of the format. */
+    public static final String LISTING = "\0\0";
+
     /** Sorted. Each follower has such a list at its source, so they are not boxed. */
     private final int[] checksums;
 
@@ -45,6 +48,11 @@ public final class UsedNames {
                 : new UsedNames(sorted);
     }
 
+    /** Those that any of {@code all} includes, however many they are. Not for an announcement. */
+    public static UsedNames ofAll(Stream<UsedNames> all) {
+        return new UsedNames(all.flatMapToInt(it -> Arrays.stream(it.checksums)).sorted().distinct().toArray());
+    }
+
     private static int checksumOfPrefix(String prefix) {
         return checksum(prefix.toLowerCase(Locale.ROOT) + PREFIX_END);
     }
@@ -59,8 +67,13 @@ public final class UsedNames {
     /** @param name with or without a profile */
     public boolean mayInclude(String name) {
         String plain = ParsedName.of(name).withoutProfile();
-        return has(checksum(plain))
+        return hasName(plain)
                 || IntStream.rangeClosed(0, plain.length()).anyMatch(end -> has(checksumOfPrefix(plain.substring(0, end))));
+    }
+
+    /** As {@link #mayInclude}, for a name without a profile, but no prefix counts. */
+    public boolean hasName(String plain) {
+        return has(checksum(plain));
     }
 
     private boolean has(int checksum) {

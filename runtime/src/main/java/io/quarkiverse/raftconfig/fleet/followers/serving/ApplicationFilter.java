@@ -170,7 +170,7 @@ final class ApplicationFilter {
         }
         // The holder can read each secret that this node can.
         SortedMap<ApplicationBuild, BuildConstraints> buildConstraints = new TreeMap<>(announced.buildConstraints());
-        buildConstraints.replaceAll((build, own) -> new BuildConstraints(own.held(), keyIds, own.used()));
+        buildConstraints.replaceAll((build, own) -> new BuildConstraints(own.held(), keyIds, own.used(), own.overrides()));
         return passedIf(announced.builds().stream().allMatch(this::isOwn),
                 new FeedFrame.Builds(announced.builds(), buildConstraints));
     }
