@@ -82,6 +82,8 @@ final class CommandContext {
     private final Map<String, String> environment;
     /** Each with its name or URLs, as the user has typed them; null for the default. */
     private final Map<StoreClient, @Nullable String> stores = new HashMap<>();
+    /** A report asks for it with each change. */
+    private final Map<StoreClient, Json> embeddings = new HashMap<>();
     private @Nullable StoreClient store;
     private boolean hasReadInput;
     private String commandName = "";
@@ -220,7 +222,15 @@ final class CommandContext {
     WriteReport writeReport(StoreClient written, @Nullable String owner) {
         boolean restarts = writeOptions != null && writeOptions.willRestart();
         return new WriteReport(remedies, owner, stores.get(written), restarts ? null : new RestartAdvice(written), false,
-                List::of);
+                List::of, () -> embedding(written).text("name"));
+    }
+
+    /** The application that embeds {@code target}. Empty for any other store, and if the store does not answer. */
+    private Json embedding(StoreClient target) {
+        return embeddings.computeIfAbsent(target, it -> {
+            Json own = it.tryToRead(Request.get("status").withoutTimeout()).at("application");
+            return embeds(own) ? own : Json.EMPTY;
+        });
     }
 
     OfferedCommands offeredCommands(StoreClient target) {
@@ -250,8 +260,7 @@ final class CommandContext {
 
     /** As {@link #profilesOf} the embedding application. Empty for any other store, and if the store does not answer. */
     List<String> embeddingProfiles() {
-        Json own = store().tryToRead(Request.get("status")).at("application");
-        return embeds(own) ? profilesOf(own) : List.of();
+        return profilesOf(embedding(store()));
     }
 
     /** In the order of {@code --profile}. The status has the strongest profile first. */

@@ -144,11 +144,13 @@ final class EffectiveValues {
     }
 
     /** Where the value of one of the properties comes from, and why the application may not use it. */
-    static String origin(Json property) {
+    static String origin(Json property, CommandContext context) {
+        // Only an embedded store needs no --app, and it shares nothing.
+        String stored = context.application == null ? "a stored value" : "a shared value";
         String origin = switch (property.text("origin")) {
             case "own" -> "its own stored value";
             case "shared" ->
-                "a shared value" + (property.text("storedAs").startsWith("%") ? ", " + property.text("storedAs") : "");
+                stored + (property.text("storedAs").startsWith("%") ? ", " + property.text("storedAs") : "");
             case "default" -> "a default";
             default -> ValueFormat.source(property.text("source"));
         };

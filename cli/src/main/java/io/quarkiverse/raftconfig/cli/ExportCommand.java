@@ -37,6 +37,9 @@ final class ExportCommand implements Runnable {
     @Nullable
     String format;
 
+    @Option(names = "--standalone", description = "Write a .properties file that replaces the store: the stored values that the running application reads, without profiles, and with the ordinal of the store.")
+    boolean isStandalone;
+
     @Mixin
     ReadOptions read = new ReadOptions();
 
@@ -51,6 +54,10 @@ final class ExportCommand implements Runnable {
         FileArgument target = file == null ? FileArgument.STANDARD : new FileArgument(file);
         if (target.isEnv() && format == null) {
             throw CommandFailure.usage("The store can't export a .env file. Choose another name, or add --format properties.");
+        }
+        if (isStandalone) {
+            writeStandalone(target);
+            return;
         }
         String type = target.isStandard() && context.printsJson ? "application/json" : target.mediaType();
         Response export = context.store().send(read.addTo(context.request("GET", "export")).with("prefix", prefix)
@@ -67,12 +74,29 @@ final class ExportCommand implements Runnable {
         }
         // JSON has no comments.
         String note = export.json().isMissing() ? note(target.path(), export) : "";
+        save(target, note.isEmpty() ? text : note + "\n" + text);
+        context.showSaved(export, target.path());
+    }
+
+    private void writeStandalone(FileArgument target) {
+        boolean isProperties = format == null ? target.mediaType().equals("text/plain") : format.equals("properties");
+        if (target.isStandard() || !isProperties) {
+            throw CommandFailure.usage("--standalone writes a .properties file. Add its name, such as stored.properties.");
+        } else if (prefix != null || read.revision != null || read.isLocal) {
+            throw CommandFailure
+                    .usage("--standalone has all that the application reads now. Leave out --prefix, --revision and --local.");
+        }
+        StandaloneFile standalone = StandaloneFile.read(context);
+        save(target, standalone.text());
+        context.show(standalone.summary().with("file", target.path().toString()), () -> standalone.report(target.path()));
+    }
+
+    private static void save(FileArgument target, String text) {
         try {
-            Files.writeString(target.path(), note.isEmpty() ? text : note + "\n" + text);
+            Files.writeString(target.path(), text);
         } catch (IOException e) {
             throw CommandFailure.ofFile("write", target.path(), e);
         }
-        context.showSaved(export, target.path());
     }
 
     /** A file that has these properties keeps its first line as long as that covers all changes by others. */

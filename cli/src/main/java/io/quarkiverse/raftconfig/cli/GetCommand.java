@@ -46,7 +46,7 @@ final class GetCommand implements Runnable {
     private Json effective() {
         Json property = new EffectiveValues(context, read).get(name);
         if (!context.printsJson) {
-            context.terminal().note("From " + EffectiveValues.origin(property) + (property.has("masked") ? "." : ":"));
+            context.terminal().note("From " + EffectiveValues.origin(property, context) + (property.has("masked") ? "." : ":"));
         }
         return property;
     }

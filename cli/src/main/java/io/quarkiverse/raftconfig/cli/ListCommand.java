@@ -83,7 +83,7 @@ final class ListCommand implements Runnable {
             if (prefix != null || !isDefaultOfQuarkus) {
                 table.add(property.text("name"),
                         property.has("masked") && property.has("source") ? "(hidden)" : ValueFormat.cell(property),
-                        EffectiveValues.origin(property));
+                        EffectiveValues.origin(property, context));
             }
         }
         return table.lines();

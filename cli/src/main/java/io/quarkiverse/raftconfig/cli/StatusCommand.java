@@ -55,6 +55,10 @@ final class StatusCommand implements Callable<Integer> {
         for (String field : List.of("failedStarts", "invalidTokens", "sizes")) {
             selected = all.has(field) ? selected.with(field, selected(all.list(field), "application")) : selected;
         }
+        if (all.has("unread")) {
+            selected = selected.with("unread",
+                    all.texts("unread").stream().filter(it -> it.startsWith(context.stored(""))).toList());
+        }
         return context.application == null || !all.has("notRunning") ? selected
                 : selected.with("notRunning", all.texts("notRunning").stream().filter(context.application::equals).toList());
     }

@@ -55,7 +55,8 @@ final class StoreWrite {
         if (options.awaitsAll && !options.isDryRun) {
             Set<String> restarted = outcome.restarted();
             context.setDoubts(ChangeUse.doubts(response, restarted, () -> ChangeUse
-                    .doubtsAboutStored(store.tryToRead(Request.get("applications")), context.application, restarted)));
+                    .doubtsAboutStored(store.tryToRead(Request.get("applications").withoutTimeout()), context.application,
+                            restarted)));
         }
     }
 

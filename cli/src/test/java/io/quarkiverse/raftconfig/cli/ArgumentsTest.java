@@ -68,8 +68,8 @@ class ArgumentsTest {
         user.run("set", "--accept", "unknown,unreadable", "x", "1").success();
         user.run("set", "x", "1", "--accept=unknown", "--accept=unchecked").success();
 
-        assertThat(store.requests().get(0).target()).contains("unknown=accept", "unreadable=accept", "unchecked=reject");
-        assertThat(store.requests().get(1).target()).contains("unknown=accept", "unchecked=accept")
+        assertThat(store.writes().get(0).target()).contains("unknown=accept", "unreadable=accept", "unchecked=reject");
+        assertThat(store.writes().get(1).target()).contains("unknown=accept", "unchecked=accept")
                 .doesNotContain("unreadable");
     }
 

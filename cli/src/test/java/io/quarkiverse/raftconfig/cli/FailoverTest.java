@@ -79,7 +79,7 @@ class FailoverTest {
 
         new User(a.url(), b.url(), c.url()).run("set", "x", LARGE).success();
 
-        assertThat(List.of(a, b, c)).extracting(it -> it.requests().size()).containsExactly(1, 2, 0);
+        assertThat(List.of(a, b, c)).extracting(it -> it.writes().size()).containsExactly(1, 2, 0);
     }
 
     @Test
@@ -124,7 +124,7 @@ class FailoverTest {
         user.run("set", "x", "1").success();
         user.run("unset", "x").success();
 
-        assertThat(a.requests()).extracting(it -> it.header("Idempotency-Key")).doesNotContain("").doesNotHaveDuplicates();
+        assertThat(a.writes()).extracting(it -> it.header("Idempotency-Key")).doesNotContain("").doesNotHaveDuplicates();
     }
 
     @Test

@@ -144,7 +144,7 @@ class LoginTest {
         user.run("set", "x", "1").success();
 
         assertThat(user.prompts).containsExactly("Password of ann for eu-west: (hidden)");
-        assertThat(store.requests()).extracting(it -> it.header("Authorization")).containsExactly("", basic("ann:typed"));
+        assertThat(store.writes()).extracting(it -> it.header("Authorization")).containsExactly("", basic("ann:typed"));
     }
 
     @Test

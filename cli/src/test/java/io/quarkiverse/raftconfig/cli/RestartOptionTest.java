@@ -48,7 +48,7 @@ class RestartOptionTest {
                 step("done", ",'returned':[{'node':'kiosk-0','afterMillis':8700}]"));
 
         assertThat(user.run("set", "zone", "Paris", "--restart").success()).isEqualTo("""
-                Revision 4: + zone: "Paris" (after a restart, shared by all applications)
+                Revision 4: + zone: "Paris" (after a restart)
                 Restarting 3 instances of kiosk:
                   kiosk-2 is ready again, after 14 s
                   kiosk-0 is ready again, after 9 s

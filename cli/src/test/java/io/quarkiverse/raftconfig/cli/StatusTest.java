@@ -39,6 +39,36 @@ class StatusTest {
     }
 
     @Test
+    void aNewBuildMayBeTheCauseAndOffersWithoutEvidenceAreGuesses() {
+        String printed = status(
+                """
+                        ,'profiles':['prod'],'runningBuilds':['b'],'missing':['tix.vat-id'],
+                        'invalid':[{'name':'%prod.tix.max','secret':false},{'name':'tix.pin','secret':true}],
+                        'lastGood':{'revision':9,'build':'b','complete':true,'rollbackPrefixes':['%prod.tix.max','tix.open'],'changes':[]}""");
+
+        assertThat(printed).contains(
+                """
+                          The last one: orders-2 did not start, with revision 20. No good start of its build a is known, so the build may be the cause.
+                          It had no value for tix.vat-id. To set one: raft-config set tix.vat-id VALUE --accept unknown
+                          For a secret, write --secret in place of VALUE.
+                          It can't use the stored value of %prod.tix.max. To correct it: raft-config set %prod.tix.max VALUE --accept unknown
+                          It can't use the stored value of tix.pin. To correct it: raft-config set tix.pin --stdin --accept unknown
+                        """,
+                "To roll back: raft-config rollback 9 --prefix %prod.tix.max\n",
+                "Only as a guess, roll back: raft-config rollback 9 --prefix tix.open\n");
+    }
+
+    @Test
+    void withoutARunningInstanceTheOffersAcceptThatNobodyChecksThem() {
+        assertThat(status("""
+                ,'profiles':['orders','prod'],'runningBuilds':[],'invalid':[{'name':'size'}],
+                'lastGood':{'revision':9,'build':'a','complete':true,'rollbackPrefixes':['size'],'changes':[]}"""))
+                .contains("raft-config set size VALUE --app orders --accept unchecked\n",
+                        "To roll back: raft-config rollback 9 --prefix size --accept unchecked\n")
+                .doesNotContain("may be the cause");
+    }
+
+    @Test
     void itSaysThatNothingHasChangedOnlyIfThatIsKnown() {
         assertThat(status(",'lastGood':{'revision':19,'build':'b','complete':true,'changes':[]}"))
                 .contains("No stored value that it reads differs from revision 19.", "is not the one that last started well");

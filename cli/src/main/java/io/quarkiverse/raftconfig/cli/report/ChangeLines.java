@@ -73,6 +73,10 @@ public final class ChangeLines {
                     || ValueFormat.isLogFilter(winner, change.text("name"));
             notes.add("overridden by " + (isNamed ? winner.text("name") : ValueFormat.source(winner.text("source"))));
         }
+        List<String> overriding = ChangeUse.overridingInstances(change);
+        if (!overriding.isEmpty()) {
+            notes.add((isOverridden ? "on " : "but overridden on ") + ChangeUse.listed(overriding));
+        }
         change.list("hides").forEach(it -> notes.add("hides " + (it.text("name").startsWith("%") ? it.text("name") + ": "
                 : "the shared value ") + ValueFormat.quoted(it, "value")));
         if (change.has("didYouMean") && (change.has("value") || change.has("masked"))) {

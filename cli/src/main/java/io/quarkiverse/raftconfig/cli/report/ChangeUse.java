@@ -50,6 +50,8 @@ public final class ChangeUse {
                 for (Json build : running.list("builds")) {
                     build.at("restartPending").texts("names").stream().filter(it -> !restarted.contains(name))
                             .forEach(it -> doubts.add(it + " in " + name + " needs a restart"));
+                    build.list("overridden").forEach(it -> doubts
+                            .add(it.text("name") + " in " + name + " is overridden on " + listed(it.texts("nodes"))));
                     build.list("failed")
                             .forEach(it -> doubts.add("In " + name + ", " + it.text("place") + " fails: " + it.text("reason")));
                 }
@@ -91,6 +93,10 @@ public final class ChangeUse {
                     && !change.text("type").equals("REMOVE")) {
                 doubts.add("No running application uses " + change.text("name"));
             }
+            List<String> overriding = overridingInstances(change);
+            if (!overriding.isEmpty()) {
+                doubts.add(change.text("name") + " is overridden on " + listed(overriding));
+            }
             // Without other applications, the change itself has the usage by the application of the store.
             List<Json> usages = change.has("usedBy") ? change.list("usedBy") : List.of(change);
             usages.stream().filter(it -> !it.has("inactiveProfile")).flatMap(it -> doubtsAbout(change, it, restarted))
@@ -102,6 +108,16 @@ public final class ChangeUse {
             doubts.add("The change is only planned");
         }
         return doubts;
+    }
+
+    /** Some of the instances that get another value from their environment. */
+    static List<String> overridingInstances(Json change) {
+        return change.list("overriddenOn").stream().map(it -> it.text("node")).distinct().toList();
+    }
+
+    /** The store names only three instances that override the same properties. */
+    static String listed(List<String> overriding) {
+        return String.join(", ", overriding) + (overriding.size() < 3 ? "" : " and perhaps more");
     }
 
     private static Stream<String> doubtsAbout(Json change, Json usage, Set<String> restarted) {

@@ -21,19 +21,23 @@ public final class FailedStartsReport {
         String application = failed.text("application");
         Json good = failed.at("lastGood");
         List<String> details = new ArrayList<>();
-        details.add("The last one: " + latest(starts.get(0), good));
+        details.add("The last one: " + latest(failed));
         if (failed.isTrue("changedSinceFailure")) {
             details.add("Its stored values have changed since then. To test them, start one new instance.");
         }
-        failed.texts("missing").stream().limit(CHANGES_MAX)
-                .forEach(name -> details
-                        .add("It had no value for " + name + ". To set one: raft-config set " + Shell.quoted(name)
-                                + " VALUE" + options(application, own(application), store)));
+        failed.texts("missing").stream().limit(CHANGES_MAX).forEach(
+                name -> details.add("It had no value for " + name + ". To set one: " + set(failed, name, " VALUE", store)));
+        if (!failed.list("missing").isEmpty()) {
+            details.add("For a secret, write --secret in place of VALUE.");
+        }
+        failed.list("invalid").stream().limit(CHANGES_MAX).forEach(it -> details.add(invalid(it) + " To correct it: "
+                + set(failed, it.text("name"), it.isTrue("secret") ? " --stdin" : " VALUE", store)));
         if (good.isMissing()) {
-            details.add("No good start is known. Look for the cause in the log of that instance, and in the history.");
+            details.add((isOfNewBuild(failed) ? "" : "No good start is known. ")
+                    + "Look for the cause in the log of that instance, and in the history.");
         } else {
             details.addAll(changes(good));
-            details.addAll(rollbacks(good, application, store));
+            details.addAll(rollbacks(failed, store));
         }
         String summary = "! " + (starts.size() == 1 ? "1 start of " + application + " has"
                 : starts.size() + " starts of " + application + " have") + " failed"
@@ -50,21 +54,56 @@ public final class FailedStartsReport {
     public static List<String> cause(Json failed) {
         Json good = failed.at("lastGood");
         List<String> lines = new ArrayList<>();
-        failed.list("starts").stream().limit(1).forEach(it -> lines.add(latest(it, good)));
+        failed.list("starts").stream().limit(1).forEach(it -> lines.add(latest(failed)));
+        failed.list("invalid").stream().limit(CHANGES_MAX).forEach(it -> lines.add(invalid(it)));
         failed.texts("missing").stream().limit(CHANGES_MAX).forEach(it -> lines.add("It had no value for " + it + "."));
         lines.addAll(good.isMissing() ? List.of() : changes(good));
         return lines.stream().map(it -> "  " + it).toList();
     }
 
-    private static String latest(Json start, Json good) {
+    private static String latest(Json failed) {
+        Json start = failed.list("starts").get(0);
+        Json good = failed.at("lastGood");
         String outcome = switch (start.text("outcome")) {
             case "exited" -> "ended by itself soon after its start";
             case "lost" -> "was killed during its start or soon after it";
             default -> "did not start";
         };
-        boolean isOtherBuild = !good.isMissing() && !good.text("build").equals(start.text("build"));
-        return start.text("node") + " " + outcome + ", with revision " + start.text("revision") + "."
-                + (isOtherBuild ? " Its build " + start.text("build") + " is not the one that last started well." : "");
+        String sentence = start.text("node") + " " + outcome + ", with revision " + start.text("revision") + ".";
+        if (isOfNewBuild(failed)) {
+            return sentence + " No good start of its build " + build(failed) + " is known, so the build may be the cause.";
+        }
+        boolean isOtherBuild = !good.isMissing() && !good.text("build").equals(build(failed));
+        return sentence + (isOtherBuild ? " Its build " + build(failed) + " is not the one that last started well." : "");
+    }
+
+    private static String build(Json failed) {
+        return failed.list("starts").get(0).text("build");
+    }
+
+    /** A store of an earlier version does not say which builds run. */
+    private static boolean isOfNewBuild(Json failed) {
+        return failed.has("runningBuilds") && !failed.texts("runningBuilds").contains(build(failed))
+                && !failed.at("lastGood").text("build").equals(build(failed));
+    }
+
+    private static String invalid(Json property) {
+        return "It can't use the stored value of " + property.text("name") + ".";
+    }
+
+    /** An application with own properties gets one, because a shared value would also change the others. */
+    private static String set(Json failed, String name, String value, @Nullable String store) {
+        String application = failed.text("application");
+        boolean hasOwn = failed.texts("profiles").isEmpty() || failed.texts("profiles").contains(application);
+        // The name may be one that only the failing build knows.
+        boolean runsOtherBuild = failed.texts("runningBuilds").stream().anyMatch(it -> !it.equals(build(failed)));
+        return "raft-config set " + Shell.quoted(hasOwn ? OwnNames.withoutProfile(name) : name) + value
+                + Shell.option("--app", hasOwn ? application : null) + (runsOtherBuild ? " --accept unknown" : "")
+                + ifNoneRuns(failed) + Shell.option("--store", store);
+    }
+
+    private static String ifNoneRuns(Json failed) {
+        return failed.has("runningBuilds") && failed.list("runningBuilds").isEmpty() ? " --accept unchecked" : "";
     }
 
     private static List<String> changes(Json good) {
@@ -93,22 +132,25 @@ public final class FailedStartsReport {
     }
 
     /** The store lists the smallest step first. */
-    private static List<String> rollbacks(Json good, String application, @Nullable String store) {
+    private static List<String> rollbacks(Json failed, @Nullable String store) {
+        Json good = failed.at("lastGood");
+        String application = failed.text("application");
         List<String> lines = new ArrayList<>();
         for (String prefix : good.texts("rollbackPrefixes").stream().limit(CHANGES_MAX).toList()) {
             String step = lines.isEmpty() ? "To roll back" : "If that does not help, roll back";
-            lines.add(step + (prefix.equals(own(application)) ? " all its own properties" : "") + ": raft-config rollback "
-                    + good.text("revision") + options(application, prefix, store));
+            boolean isGuess = failed.has("runningBuilds") && !good.text("build").equals(build(failed))
+                    && !hasEvidence(failed, prefix);
+            boolean isAllOwn = prefix.equals("%" + application + ".");
+            lines.add((isGuess ? "Only as a guess, roll back" : step) + (isAllOwn ? " all its own properties" : "")
+                    + ": raft-config rollback " + good.text("revision")
+                    + (isAllOwn ? Shell.option("--app", application) : Shell.option("--prefix", prefix)) + ifNoneRuns(failed)
+                    + Shell.option("--store", store));
         }
         return lines;
     }
 
-    private static String own(String application) {
-        return "%" + application + ".";
-    }
-
-    private static String options(String application, String prefix, @Nullable String store) {
-        return (prefix.equals(own(application)) ? Shell.option("--app", application) : Shell.option("--prefix", prefix))
-                + Shell.option("--store", store);
+    private static boolean hasEvidence(Json failed, String name) {
+        Stream<Json> changes = failed.at("lastGood").list("changes").stream().filter(it -> it.has("evidence"));
+        return Stream.concat(failed.list("invalid").stream(), changes).anyMatch(it -> it.text("name").equals(name));
     }
 }

@@ -32,6 +32,7 @@ public record Remedies(Set<String> options, String body) {
             remedy("needs-application", "Add --app."),
             remedy("unconfirmed-setting", "To store it anyway, add --accept=unknown."),
             remedy("unknown-name", "To store it for a later release, add --accept=unknown."),
+            remedy("unmapped-name", "To store it for a later release, add --accept=unknown."),
             remedy("unused-name", "To import it anyway, add --accept=unused."),
             remedy("unchecked", "To store the values anyway, add --accept=unchecked."),
             remedy("group-incomplete", "To change several properties in one write, add --and."),

@@ -41,6 +41,8 @@ public final class StatusReport {
             lines.add("");
             lines.addAll(FailedStartsReport.of(failed, storeOption));
         }
+        List<String> unread = status.at("running").texts("unread");
+        add(lines, List.of("Stored values that no running build reads: " + String.join(", ", unread)), unread);
         List<String> problems = problems(status, new OfferedCommands(storeOption), selected);
         add(lines, problems.stream().map(it -> "! " + it).toList(), problems);
         return lines;
@@ -124,6 +126,9 @@ public final class StatusReport {
                     .anyMatch(it -> it.text("application").equals(application.text("name")));
             for (Json build : application.list("builds")) {
                 build.list("failed").forEach(it -> problems.add(name + it.text("place") + " fails: " + it.text("reason")));
+                build.list("overridden").forEach(it -> problems.add(name + "the stored value of " + it.text("name")
+                        + " is overridden on " + ChangeUse.listed(it.texts("nodes"))
+                        + ". Remove the variable or other source there"));
                 build.texts("warnings").forEach(it -> problems.add(name + it));
                 List<String> pending = build.at("restartPending").texts("names");
                 if (!pending.isEmpty() && !failsToStart) {

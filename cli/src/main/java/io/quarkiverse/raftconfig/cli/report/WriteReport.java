@@ -23,10 +23,11 @@ import io.quarkiverse.raftconfig.cli.client.Json;
  * @param endsWithRestOfFile whether one last list has all that the store has not taken from a file, whatever the reason
  * @param resolvedProfiles returns the profiles that {@code --profile} would resolve, the strongest last; none if that does not
  *        help
+ * @param embedding returns the application in which the store is embedded; empty if there is none, or it is not known
  */
 public record WriteReport(Remedies remedies, @Nullable String application, @Nullable String store,
         @Nullable RestartAdvice restartAdvice,
-        boolean endsWithRestOfFile, Supplier<List<String>> resolvedProfiles) {
+        boolean endsWithRestOfFile, Supplier<List<String>> resolvedProfiles, Supplier<String> embedding) {
 
     /** All applications read these profiles. */
     private static final Pattern SHARED = Pattern.compile("(?s)(?:%(?:prod|dev|test)\\.|[^%]).*");
@@ -37,11 +38,11 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
     private static final String BY_ALL = "shared by all applications";
 
     public WriteReport endingWithRestOfFile() {
-        return new WriteReport(remedies, application, store, restartAdvice, true, resolvedProfiles);
+        return new WriteReport(remedies, application, store, restartAdvice, true, resolvedProfiles, embedding);
     }
 
     public WriteReport warningOfProfiles(Supplier<List<String>> profiles) {
-        return new WriteReport(remedies, application, store, restartAdvice, endsWithRestOfFile, profiles);
+        return new WriteReport(remedies, application, store, restartAdvice, endsWithRestOfFile, profiles, embedding);
     }
 
     public List<String> of(Json response) {
@@ -195,8 +196,13 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
         return change.has("hasFailed") && !(change.has("old") && change.text("old").equals(change.text("value")));
     }
 
-    private static boolean isShared(Json change) {
-        return SHARED.matcher(change.text("name")).matches();
+    /** In an embedded store, all names belong to one application, unless a follower uses them too. */
+    private boolean isShared(Json change) {
+        if (!SHARED.matcher(change.text("name")).matches()) {
+            return false;
+        }
+        String only = embedding.get();
+        return only.isEmpty() || change.list("usedBy").stream().anyMatch(it -> !it.text("application").equals(only));
     }
 
     private static List<Json> changes(Json response) {
@@ -214,7 +220,7 @@ public record WriteReport(Remedies remedies, @Nullable String application, @Null
 
     private String summary(Json response) {
         int count = changes(response).size();
-        long shared = changes(response).stream().filter(WriteReport::isShared).count();
+        long shared = changes(response).stream().filter(this::isShared).count();
         String changes = ValueFormat.count(count, "change")
                 + (shared == 0 ? "" : ", " + (shared == count ? "" : shared + " of them ") + BY_ALL);
         String kept = keptSecrets(response);

@@ -92,7 +92,7 @@ class GitPageIT {
         // when a branch is checked, then the report is that of the page, and nothing changes
         run("git checkout -q -b sale").success();
         commit("staging/shop.properties", "shop.banner=Sale\nshop.discount-percent=15\nshop.token=\n");
-        String report = block("Check a pull request", "text", 0).replace(" changes.", " changes, shared by all applications.");
+        String report = block("Check a pull request", "text", 0);
         assertThat(run(block("Check a pull request", "shell", 0)).success()).isEqualTo(report);
         assertThat(values(STAGING)).isEqualTo(Map.of("shop.discount-percent", "10"));
 
