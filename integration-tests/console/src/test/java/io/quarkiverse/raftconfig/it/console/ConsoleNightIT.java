@@ -126,6 +126,7 @@ class ConsoleNightIT {
         assertThat(failure).isVisible(patiently);
         assertThat(failure).containsText("billing-2 did not start");
         assertThat(failure).containsText("%billing.warehouse.zone");
+        assertThat(failure).not().containsText("a guess");
         assertThat(failure).not().containsText("%orders");
         assertThat(alice.page().locator(".restart")).hasCount(0);
 

@@ -22,7 +22,7 @@ class ConsoleProfilesIT {
 
     @AfterEach
     void removeAll() {
-        for (String name : new String[] { "shop.banner", "%25prod.shop.banner", "%25dev.shop.banner" }) {
+        for (String name : new String[] { "shop.banner", "shop.former-slogan", "%25prod.shop.banner", "%25dev.shop.banner" }) {
             remove(name);
         }
     }
@@ -45,21 +45,21 @@ class ConsoleProfilesIT {
 
         // and the page of the property says the same, and changes this value
         row.click();
-        assertThat(applied(alice)).hasText("prod uses Sale stored for %prod");
+        assertThat(applied(alice)).hasText("shop uses Sale stored for %prod");
         assertThat(alice.value()).hasValue("Sale");
         assertThat(alice.page().getByLabel("Stored values")).containsText("%dev: Test");
 
         // when others change a value that does not apply, then it stays
         CONSOLE.nodes().put("bob", "shop.banner", "For all");
         assertThat(alice.page().getByLabel("Stored values")).containsText("all profiles: For all");
-        assertThat(applied(alice)).hasText("prod uses Sale stored for %prod");
+        assertThat(applied(alice)).hasText("shop uses Sale stored for %prod");
 
         // when they remove the one that does, then the next one applies
         remove("%25prod.shop.banner");
-        assertThat(applied(alice)).hasText("prod uses For all stored here");
+        assertThat(applied(alice)).hasText("shop uses For all stored here");
         assertThat(row).containsText("For all");
         remove("shop.banner");
-        assertThat(applied(alice)).hasText("prod uses Welcome from application.properties");
+        assertThat(applied(alice)).hasText("shop uses Welcome from application.properties");
         assertThat(row).containsText("Welcome");
     }
 
@@ -70,7 +70,7 @@ class ConsoleProfilesIT {
         nodes.put("bob", "shop.banner", "Sale");
         Visitor alice = CONSOLE.visitor("alice");
         alice.select("shop.banner");
-        assertThat(applied(alice)).hasText("prod uses Sale stored here");
+        assertThat(applied(alice)).hasText("shop uses Sale stored here");
 
         // when one of them gets another value from its environment, then the page says which one
         Replica other = nodes.others().get(0);
@@ -79,21 +79,62 @@ class ConsoleProfilesIT {
             assertThat(applied(alice)).containsText(other.id() + " uses Only here from an environment variable");
             assertThat(alice.page().locator(".uses")).containsText(other.id() + " uses another value: Only here");
 
+            // and so does the overview, to which a banner leads
+            Visitor carol = CONSOLE.visitor("alice");
+            carol.page().getByText("An instance overrides a stored value.").click();
+            carol.sees("On " + other.id() + ", the environment or another source overrides the stored value of shop.banner");
+
             // and on that node, the page says that the stored value is not used, also before the user changes it
             Visitor bob = CONSOLE.visitor("bob", other, new Browser.NewContextOptions().setLocale("en-US"));
             bob.select("shop.banner");
-            bob.sees("prod does not use the stored value: Sale");
+            bob.sees("shop does not use the stored value: Sale");
             bob.page().waitForResponse("**/transactions?*", () -> bob.value().fill("Big sale"));
-            assertThat(bob.page().getByText("prod does not use")).hasCount(1);
+            assertThat(bob.page().getByText("shop does not use")).hasCount(1);
             bob.doesNotSee("The application uses a change at once.");
 
             // when that node is gone, then the others still say what they use
             other.kill();
-            assertThat(applied(alice)).containsText("prod uses Sale stored here");
+            assertThat(applied(alice)).containsText("shop uses Sale stored here");
             assertThat(alice.page().locator(".uses")).containsText(other.id() + " did not answer");
         } finally {
             nodes.deploy(other, "SHOP_BANNER", null);
         }
+    }
+
+    @Test
+    void theSearchFindsAnEntryOfAMapThatIsOnlyInTheFile() {
+        Visitor alice = CONSOLE.visitor("alice");
+
+        alice.page().getByRole(AriaRole.SEARCHBOX).fill("rates.de");
+
+        assertThat(alice.page().locator(".line.property")).containsText("from application.properties");
+        assertThat(alice.page().locator(".line.property .text")).hasText("5");
+    }
+
+    @Test
+    void aValueThatNoCodeReadsIsNotCalledUsed() {
+        CONSOLE.nodes().put("bob", "shop.former-slogan", "Hello");
+        Visitor alice = CONSOLE.visitor("alice");
+
+        alice.select("shop.former-slogan");
+
+        assertThat(alice.page().locator(".uses .unread")).hasCount(3);
+        assertThat(applied(alice)).hasText("shop does not read the stored value");
+        alice.doesNotSee("uses this value");
+    }
+
+    @Test
+    void aFilterAndTheOverviewListTheValuesThatNoBuildReads() {
+        CONSOLE.nodes().put("bob", "shop.former-slogan", "Hello");
+        CONSOLE.nodes().put("bob", "shop.banner", "Sale");
+        Visitor alice = CONSOLE.visitor("alice");
+
+        alice.button("not read").click();
+
+        assertThat(alice.line("former-slogan")).containsText("not read");
+        assertThat(alice.line("banner")).hasCount(0);
+        alice.open("#/overview");
+        assertThat(alice.page().locator(".note.unread")).containsText("shop.former-slogan");
     }
 
     private static Locator applied(Visitor visitor) {

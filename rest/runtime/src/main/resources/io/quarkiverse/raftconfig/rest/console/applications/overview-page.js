@@ -49,6 +49,9 @@ export class OverviewPage extends Part {
         ${stale.length ? html`<p class="banner" role="alert">${t('someFailed')} ${visible(some(stale))}</p>` : nothing}
         ${isElsewhere && failures.all.length ? link(t('someFailed')) : nothing}
         ${isElsewhere && this.#failedStarts.length ? link(t('starts.banner')) : nothing}
+        ${isElsewhere && frame.builds.some(({ build }) => build.overridden)
+            ? html`<p class="banner"><a href=${address(['overview'])}>${t('someOverridden')}</a></p>`
+            : nothing}
         ${isElsewhere && frame.builds.some(({ build }) => build.warnings)
             ? html`<p class="banner"><a href=${address(['overview'])}>${t('someWarnings')}</a></p>`
             : nothing}`;
@@ -82,6 +85,7 @@ export class OverviewPage extends Part {
             builds.some((build) => build.failed.length) ? t('state.failed') : '',
             !failsToStart && builds.some((build) => build.restartPending.instances) ? t('state.restart') : '',
             builds.some((build) => build.startupValues) ? t('state.startupValues') : '',
+            builds.some((build) => build.overridden) ? t('state.overridden') : '',
             builds.some((build) => build.warnings) ? t('state.warnings') : '',
             this.app.applications.sizeOf(name)?.nearlyFull ? t('state.nearlyFull') : '',
             lowestRevision < this.app.applications.settledRevision ? t('state.behind', { revision: lowestRevision }) : '',
@@ -114,6 +118,7 @@ export class OverviewPage extends Part {
         properties.dropped.forEach((plan) => all.push({ ...plan, event: 'DROPPED' }));
         properties.planned.forEach((plan) => all.push({ ...plan, event: 'PLANNED' }));
         const plans = all.filter(({ name }) => !properties.isHidden(name));
+        const unread = applications.unread.filter((name) => !properties.isHidden(name));
         return html`<section class="page overview">
             <h2 class=${isFine ? 'good' : ''}>
                 ${t(troubled ? 'needAttention' : isFine ? fine : 'notAllKnown', { n: troubled, application: frame.name })}
@@ -125,6 +130,12 @@ export class OverviewPage extends Part {
                     (text) => html`<p class="conflict"><b translate="no">${visible(application)}</b>: ${visible(text)}</p>`,
                 ),
             )}
+            ${frame.builds.flatMap(({ application, build }) =>
+                (build.overridden ?? []).map((it) => overridden(application, it)),
+            )}
+            ${unread.length
+                ? html`<p class="note unread">${t('unreadValues')} ${links(unread, frame.application)}</p>`
+                : nothing}
             ${restarts.map(({ application, build }) => restart(this.app, application, build))}
             ${proposals.section(proposals.shown)}
             ${plans.length
@@ -147,6 +158,17 @@ export class OverviewPage extends Part {
             ${session.caller.admin && !frame.application && !session.isFollower ? newApplication() : nothing}
         </section>`;
     }
+}
+
+/**
+ * @param {string} application
+ * @param {{ name: string, nodes: string[] }} property
+ */
+function overridden(application, { name, nodes }) {
+    return html`<p class="conflict">
+        <b translate="no">${visible(application)}</b>: ${visible(t('overriddenOn', { nodes: some(nodes) }))}
+        ${links([name], application)}
+    </p>`;
 }
 
 /**

@@ -16,6 +16,7 @@ import { profiled, profileOf } from './names.js';
  * @property {{ instances: number, nodes: string[], names: string[] }} restartPending
  * @property {Failure[]} failed
  * @property {{ node: string, values: string }[]} [startupValues]
+ * @property {{ name: string, nodes: string[] }[]} [overridden] stored properties for which instances get another value
  * @property {string[]} [warnings] about settings with which an instance may miss its values or a safeguard
  *
  * @typedef {object} Failure a bean or setting that can't use the present values
@@ -29,6 +30,8 @@ import { profiled, profileOf } from './names.js';
  * @property {{ node: string, build: string, revision: number, at: string, outcome: string }[]} starts the latest first
  * @property {boolean} changedSinceFailure
  * @property {string[]} [missing] required properties without a value
+ * @property {{ name: string }[]} [invalid] stored properties whose values the latest start could not use
+ * @property {string[]} [runningBuilds] missing for an earlier version
  * @property {GoodStart} [lastGood]
  *
  * @typedef {object} Size the room that an application uses in the store
@@ -58,6 +61,8 @@ export class Applications extends Part {
     failedStarts = [];
     /** @type {Size[]} */
     sizes = [];
+    /** @type {string[]} the stored properties that no running build reads */
+    unread = [];
     /** @type {string[]} the members that have not answered. Their instances are missing */
     missingMembers = [];
     /** How many instances have not reported their application. */
@@ -98,6 +103,7 @@ export class Applications extends Part {
             this.all = list.applications;
             this.failedStarts = list.failedStarts ?? [];
             this.sizes = list.sizes ?? [];
+            this.unread = list.unread ?? [];
             this.gone = seen.filter((name) => !this.find(name) && session.may('read', `%${name}.`));
             this.missingMembers = list.missingMembers;
             this.unknown = list.unknown;

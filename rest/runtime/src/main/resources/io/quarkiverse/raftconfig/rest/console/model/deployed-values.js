@@ -40,8 +40,12 @@ export class DeployedValues extends Part {
         this.#read = names;
         this.#state = state;
         const prefixes = caller.read.flatMap((prefix) => {
+            if (!prefix && isSmall) {
+                // A mapping may have only maps, whose entries are not among the names.
+                return [prefix];
+            }
             const below = [...names.keys()].filter((name) => name.startsWith(prefix));
-            return prefix || isSmall ? below.slice(0, 1).map(() => prefix) : below.map((name) => groupsAround(name)[0] ?? name);
+            return prefix ? below.slice(0, 1).map(() => prefix) : below.map((name) => groupsAround(name)[0] ?? name);
         });
         try {
             const lists = await Promise.all(

@@ -143,7 +143,7 @@ export class BuildChoice extends Part {
         this.other = this.#find(frame.application);
         // The profiles of an earlier version are unknown.
         const own = frame.application && this.profiles.length ? this.profiles : undefined;
-        properties.activate(this.profiles, frame.name === SHARED ? applications.sharedProfiles : own, Boolean(this.other));
+        properties.activate(this.profiles, frame.name === SHARED ? applications.sharedProfiles : own, !this.showsAll);
         const key = JSON.stringify([this.other?.name, this.build?.id, this.showsAll]);
         if (this.#declaredHere && key !== this.#shown) {
             this.#shown = key;

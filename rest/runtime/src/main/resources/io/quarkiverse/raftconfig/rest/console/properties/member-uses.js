@@ -28,6 +28,7 @@ const ELEMENTS_MAX = 50;
  * @property {boolean} [isPinned] whether it keeps an earlier stored value, because it was started with `startup.values`
  * @property {string} [rejected] the places that have rejected the present value
  * @property {string} [storedAs] the stored property that it uses
+ * @property {boolean} [isUnread] whether no code reads the stored property
  * @property {Other[]} others what it uses instead: one value, or the elements of a list
  * @property {Old} [old] missing if it has an earlier version
  *
@@ -130,7 +131,7 @@ function pending(uses, app) {
 }
 
 /** @param {any} property as a node sees it */
-function useOf({ name, effective, tried, protected: isProtected, shadowedBy, deployed, rejectedBy }) {
+function useOf({ name, effect, effective, tried, protected: isProtected, shadowedBy, deployed, rejectedBy }) {
     if (rejectedBy) {
         return { rejected: rejectedBy.map((/** @type {any} */ it) => it.place).join(', '), others: [] };
     }
@@ -141,6 +142,7 @@ function useOf({ name, effective, tried, protected: isProtected, shadowedBy, dep
     return {
         tried,
         protected: isProtected,
+        isUnread: (isStored && effect === 'unused') || undefined,
         storedAs: isStored ? (shadowedBy?.name ?? name) : undefined,
         others: isStored || tried ? [] : [shadowedBy ?? deployed].filter(Boolean),
     };
@@ -162,10 +164,9 @@ function expected({ stored, other }) {
  * What the page calls the application of which it shows the values.
  *
  * @param {import('../session/session.js').Session} session
- * @returns {string} its profiles, if they are known
  */
 export function ownName({ environment }) {
-    return environment?.application.profiles.join(', ') || t('theApplication');
+    return environment?.application.name || t('theApplication');
 }
 
 /**
@@ -194,11 +195,13 @@ export function applied(uses, shown, app) {
     const isMap = (/** @type {Use} */ { tried, rejected, isPinned, storedAs, others }) =>
         entries.length > 0 && !tried && !rejected && !isPinned && !storedAs && others.every(({ source }) => source === null);
     const what = (/** @type {Use} */ use) => (isMap(use) ? entryList(app, shown.name, entries) : used(use, properties));
+    const line = (/** @type {string} */ who, /** @type {Use} */ use) =>
+        use.isUnread ? html`<b>${who}</b> ${t('use.unread')}` : html`<b>${t('uses', { what: who })}</b> ${what(use)}`;
     return html`<div class="applied" role="status">
         ${isSame
-            ? html`<p><b>${t('uses', { what: choice.isShared ? choice.name : ownName(session) })}</b> ${what(all[0])}</p>`
+            ? html`<p>${line(choice.isShared ? choice.name : ownName(session), all[0])}</p>`
             : html`<ul>
-                  ${all.map((use) => html`<li><b>${t('uses', { what: use.node })}</b> ${what(use)}</li>`)}
+                  ${all.map((use) => html`<li>${line(use.node, use)}</li>`)}
               </ul>`}
         ${pending(all, app)}
     </div>`;
@@ -282,6 +285,8 @@ export function usedOn(name, uses, properties, isEdited) {
                               <b>${use.node}</b>
                               ${t('use.rejected', { places: use.rejected })}
                           </li>`;
+                      } else if (use.isUnread) {
+                          return html`<li class="unread"><b>${use.node}</b> ${t('use.unread')}</li>`;
                       } else if (use.old?.places.length) {
                           const places = use.old.places.map(place).join(', ');
                           return html`<li class="old">

@@ -27,7 +27,7 @@ const LEVELS_MAX = 5;
 /** @type {import('../model/properties.js').Shown[]} */
 const NOTHING = [];
 
-/** @typedef {'stored' | 'planned' | 'dropped' | 'notSaved'} Filter */
+/** @typedef {'stored' | 'planned' | 'dropped' | 'unread' | 'notSaved'} Filter */
 
 /** The tree of all properties, and beside it the one that is selected. Only the visible lines of the tree are in the page. */
 export class PropertiesPage extends Part {
@@ -65,7 +65,7 @@ export class PropertiesPage extends Part {
         const all = properties.loaded ? properties.all : NOTHING;
         const useful = this.#useful;
         const filter = useful.find((it) => it === this.#filter) ?? '';
-        const key = [this.#search, filter, ...drafts.all.keys()].join('\n');
+        const key = [this.#search, filter, ...drafts.all.keys(), ...this.app.applications.unread].join('\n');
         if (this.#lines?.of !== all || this.#lines.key !== key) {
             const words = this.#search.toLowerCase().split(/\s+/).filter(Boolean);
             const some = words.length || filter;
@@ -125,6 +125,8 @@ export class PropertiesPage extends Part {
                 return all.some((it) => properties.planned.has(it.name));
             case 'dropped':
                 return all.some((it) => properties.dropped.has(it.name));
+            case 'unread':
+                return all.some((it) => this.app.applications.unread.includes(it.name));
             case 'notSaved':
                 return [...drafts.all.keys()].some((it) => it === stored.name || profiled(it)[1] === name);
             default:
@@ -139,6 +141,7 @@ export class PropertiesPage extends Part {
             stored: properties.stored,
             planned: [...properties.planned.values()],
             dropped: [...properties.dropped.values()],
+            unread: this.app.applications.unread.map((name) => ({ name })),
             notSaved: [...drafts.all.values()],
         };
         const isListed = (/** @type {{ name: string }} */ { name }) => !properties.isHidden(name);
@@ -443,17 +446,18 @@ export class PropertiesPage extends Part {
     }
 
     /**
-     * Most applications don't read most shared values, and a store with one application may have values for other readers.
+     * Marks a value that the chosen application does not read, or that no running build reads.
      *
      * @param {import('../model/properties.js').Property} stored
      */
     #unusedMark({ name, revision }) {
-        const { choice, properties } = this.app;
+        const { applications, choice, properties } = this.app;
         const unused = revision > 0 ? properties.unused.get(name) : undefined;
-        return unused && (unused.didYouMean || choice.other)
-            ? html`<span class=${unused.didYouMean ? 'changed bad' : 'changed'}
-                  >${t(unused.didYouMean ? 'typoMark' : 'unusedMark')}</span
-              >`
+        if (unused?.didYouMean) {
+            return html`<span class="changed bad">${t('typoMark')}</span>`;
+        }
+        return (unused && choice.other) || applications.unread.includes(name)
+            ? html`<span class="changed">${t('unusedMark')}</span>`
             : nothing;
     }
 
