@@ -7,9 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.regex.Matcher;
+
+import org.jspecify.annotations.Nullable;
 
 /** An empty Quarkus project with Quarkus REST, to which a reader has added what the README shows, and a test. */
 final class NewProject {
+    /** Null for the version of the sample. A project with another one has no Dev UI. */
+    static final @Nullable String OTHER_QUARKUS = System.getProperty("tutorials.quarkus");
+
     private static final String IMPORTS = """
             import jakarta.validation.constraints.Max;
             import jakarta.ws.rs.GET;
@@ -36,6 +42,27 @@ final class NewProject {
             }
             """;
 
+    /**
+     * Avoids the artifacts of newer versions that we could not resolve. An application without Kotlin or Hibernate lacks
+     * nothing.
+     */
+    private static final String UNRESOLVED = """
+            <dependency>
+                <groupId>io.quarkus</groupId><artifactId>quarkus-bom-quarkus-platform-properties</artifactId>
+                <version>${sample-quarkus.version}</version><type>properties</type>
+            </dependency>
+            """ + without("quarkus-rest", "quarkus-rest-kotlin") + without("quarkus-vertx-http", "quarkus-devui")
+            + without("quarkus-rest-jackson", "quarkus-rest-data-hibernate-json-types");
+
+    private static String without(String artifact, String excluded) {
+        return """
+                <dependency>
+                    <groupId>io.quarkus</groupId><artifactId>%s</artifactId><version>${quarkus.version}</version>
+                    <exclusions><exclusion><groupId>io.quarkus</groupId><artifactId>%s</artifactId></exclusion></exclusions>
+                </dependency>
+                """.formatted(artifact, excluded);
+    }
+
     private NewProject() {
     }
 
@@ -46,21 +73,37 @@ final class NewProject {
     static Path write(Path directory, String artifact, String properties) throws IOException {
         List<String> excerpts = Tutorial.read("README.md").excerpts();
         String dependency = excerpts.get(0).replace("quarkus-raft-config-embedded", artifact);
-        // The POM of the sample, without its profile and with only this dependency of the extension.
-        write(directory.resolve("pom.xml"), Files.readString(ROOT.resolve("examples/orders/pom.xml"))
-                .replaceAll("(?s)<profiles>.*</profiles>|<dependency>\\s*<groupId>io.quarkiverse.*?</dependency>", "")
-                .replace("<artifactId>orders<", "<artifactId>shop<")
-                .replace("\n    <dependencies>\n", "<dependencies>" + dependency));
+        writeBuild(directory, "shop", dependency);
         write(directory.resolve("src/main/java/shop/PriceResource.java"), "package shop;\n" + IMPORTS + excerpts.get(1));
         write(directory.resolve("src/test/java/shop/PriceTest.java"), "package shop;\n" + TEST);
         write(directory.resolve("src/main/resources/application.properties"), properties);
-        write(directory.resolve(".mvn/wrapper/maven-wrapper.properties"),
-                Files.readString(ROOT.resolve(".mvn/wrapper/maven-wrapper.properties")));
-        Files.copy(ROOT.resolve("mvnw"), directory.resolve("mvnw"), StandardCopyOption.COPY_ATTRIBUTES);
         return directory;
     }
 
-    private static void write(Path file, String content) throws IOException {
+    /** The wrapper of Maven, and the POM of the sample with other {@code dependencies} in place of those of the extension. */
+    static void writeBuild(Path directory, String name, String dependencies) throws IOException {
+        write(directory.resolve("pom.xml"), withChosenQuarkus(Files.readString(ROOT.resolve("examples/orders/pom.xml")))
+                .replaceAll("(?s)<profiles>.*</profiles>|<dependency>\\s*<groupId>io.quarkiverse.*?</dependency>", "")
+                .replace("<artifactId>orders<", "<artifactId>" + name + "<")
+                .replace("\n    <dependencies>\n", "<dependencies>" + dependencies));
+        write(directory.resolve(".mvn/wrapper/maven-wrapper.properties"),
+                Files.readString(ROOT.resolve(".mvn/wrapper/maven-wrapper.properties")));
+        Files.copy(ROOT.resolve("mvnw"), directory.resolve("mvnw"), StandardCopyOption.COPY_ATTRIBUTES,
+                StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private static String withChosenQuarkus(String pom) {
+        String version = OTHER_QUARKUS;
+        return version == null ? pom
+                : pom.replaceFirst("<quarkus.version>(.*)</quarkus.version>", """
+                        <quarkus.version>%s</quarkus.version>
+                        <sample-quarkus.version>$1</sample-quarkus.version>
+                        <quarkus.bootstrap.misaligned-platform-imports>warn</quarkus.bootstrap.misaligned-platform-imports>"""
+                        .formatted(version))
+                        .replaceFirst("<dependencyManagement>\\s*<dependencies>", "$0" + Matcher.quoteReplacement(UNRESOLVED));
+    }
+
+    static void write(Path file, String content) throws IOException {
         Files.createDirectories(file.getParent());
         Files.writeString(file, content);
     }
