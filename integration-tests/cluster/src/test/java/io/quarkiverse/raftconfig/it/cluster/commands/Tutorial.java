@@ -35,7 +35,16 @@ record Tutorial(List<Step> steps, List<String> excerpts) {
 
     /** @param page a path below the root of the project */
     static Tutorial read(String page) throws IOException {
-        List<MatchResult> parts = PART.matcher(Files.readString(StorePage.ROOT.resolve(page))).results().toList();
+        return of(Files.readString(StorePage.ROOT.resolve(page)));
+    }
+
+    /** Only the text between {@code heading} and the next heading. */
+    static Tutorial read(String page, String heading) throws IOException {
+        return of(Files.readString(StorePage.ROOT.resolve(page)).split("\n#+ " + heading + "\n", -1)[1].split("\n##+ ", -1)[0]);
+    }
+
+    private static Tutorial of(String text) {
+        List<MatchResult> parts = PART.matcher(text).results().toList();
         List<Step> steps = new ArrayList<>();
         List<String> excerpts = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {

@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -30,10 +31,11 @@ import org.junit.jupiter.api.io.TempDir;
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.commands.Tutorial.Step;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
+import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /**
- * Does what the tutorials say in a fresh copy of the project, and what the README says in a {@link NewProject}, and compares
- * the output with the pages. There, a
+ * Does what the tutorials say in a fresh copy of the project, what the README says in a {@link NewProject}, and what the
+ * guides to a release say with a {@link TicketShop}. It compares the output with the pages. There, a
  * line {@code …} stands for any lines. The first tutorial builds what the others need.
  * <p>
  * {@code target/tutorials} has each command with its output. While you edit a page, {@code -Dtutorials.clone=DIRECTORY} keeps
@@ -62,7 +64,7 @@ class TutorialsIT {
             "(?<=\"term\":|\"commitIndex\":) ?\\d+",
             "(?<=term |commitIndex |kill -9 )\\d+"));
     /** These only read, so they can be repeated until a server has started or a change has arrived. */
-    private static final Pattern READS = Pattern.compile("(?:(?:curl|grep|health|raft-config list)\\b.*\n)+");
+    private static final Pattern READS = Pattern.compile("(?:(?:curl|grep|health|raft-config (?:list|status))\\b.*\n)+");
 
     private final Map<String, String> ports = new HashMap<>();
     private Path clone;
@@ -134,6 +136,8 @@ class TutorialsIT {
 
         assertThat(directory.resolve("target/surefire-reports/shop.PriceTest.txt")).content()
                 .contains("Tests run: 1, Failures: 0");
+        assertThat(directory.resolve("shop-1.log")).content()
+                .contains("powered by Quarkus " + Objects.requireNonNullElse(NewProject.OTHER_QUARKUS, ""));
     }
 
     @Test
@@ -146,11 +150,15 @@ class TutorialsIT {
         try (Terminal terminal = new Terminal(project, transcript("client"), environment(onLoopback()))) {
             // when a value is changed in dev mode, then the field has it, also after a reload
             terminal.start("./mvnw quarkus:dev", it -> it.contains("Live Coding activated"));
-            assertThat(DevUi.put(port, "shop.discount-percent", "20")).containsPattern("changed\" ?: ?true");
-            assertThat(DevUi.put(port, "shop.discount-percent", "150")).containsPattern("changed\" ?: ?false");
-            assertThat(terminal.run(price).success()).isEqualTo("160 EUR\n");
+            boolean hasDevUi = NewProject.OTHER_QUARKUS == null;
+            if (hasDevUi) {
+                assertThat(DevUi.put(port, "shop.discount-percent", "20")).containsPattern("changed\" ?: ?true");
+                assertThat(DevUi.put(port, "shop.discount-percent", "150")).containsPattern("changed\" ?: ?false");
+            }
+            String amount = hasDevUi ? "160" : "200";
+            assertThat(terminal.run(price).success()).isEqualTo(amount + " EUR\n");
             terminal.run("sed -i.old s/EUR/USD/ src/main/java/shop/PriceResource.java").success();
-            soon().until(() -> terminal.run(price).output(), "160 USD\n"::equals);
+            soon().until(() -> terminal.run(price).output(), (amount + " USD\n")::equals);
             terminal.interrupt();
 
             // and its test passes, and its package has no MapDB
@@ -178,6 +186,87 @@ class TutorialsIT {
             assertThat(terminal.run("raft-config set shop.discount-percent 150 --app orders").failure(1)).contains("100");
             assertThat(terminal.run(price).success()).isEqualTo("140 EUR\n");
         }
+    }
+
+    @Test
+    @Order(6)
+    void aReleaseARestoreAndTheWayOut(@TempDir Path directory) throws IOException {
+        String release = "docs/how-to/release.md";
+        String leave = "docs/how-to/leave.md";
+        String first = "[DE] k-1 fee 250, up to %s, for 600, Sale";
+        String second = "[DE] k-1 fee 250, up to 12, for PT10M, DE123456789";
+        Map<String, String> variables = environment(onLoopback());
+        variables.merge("PATH", ThreeReplicas.required("cluster.cli"), (others, cli) -> cli + ":" + others);
+        try (Terminal terminal = new Terminal(directory, transcript("release"), variables);
+                TicketShop shop = new TicketShop(directory, terminal)) {
+            // given two builds, and replicas of the first whose values are all stored
+            List<String> mappings = Tutorial.read(release).excerpts();
+            shop.write(mappings.get(0), "fee: 100\nbanner: Welcome",
+                    "\"fee \" + tix.fee() + \", up to \" + tix.maxPerOrder() + \", for \" + tix.hold() + \", \" + tix.banner()");
+            shop.build("v1");
+            shop.write(mappings.get(1), "fee-cents: 100",
+                    "\"fee \" + tix.feeCents() + \", up to \" + tix.maxPerOrder() + \", for \" + tix.hold() + \", \" + tix.vatId()");
+            shop.build("v2");
+            terminal.run("export TIX_API_KEY=k-1").success();
+            shop.startAll("v1");
+            follow("docs/how-to/embed.md", "Give the first start its secrets", terminal);
+            terminal.run("unset TIX_API_KEY; raft-config set tix.countries DE --and tix.fee=250 --and tix.max-per-order=20 "
+                    + "--and tix.hold=600 --and tix.banner=Sale").success();
+            shop.rollOut("v1");
+            shop.watch();
+
+            // when the release is prepared, but the tighter limit is forgotten
+            for (String change : List.of("Add a property", "Rename a property", "Change its type")) {
+                follow(release, change, terminal);
+            }
+            shop.stop(3);
+            shop.launch(3, "v2");
+            shop.awaitEnd(3);
+
+            // then the status names it, and after the correction the release and its rollback keep all values
+            follow(release, "If the new version does not start", terminal);
+            follow(release, "Tighten a constraint", terminal);
+            shop.rollOut("v2");
+            shop.assertAllAnswer(second);
+            follow(release, "Roll out", terminal);
+            shop.rollOut("v1");
+            shop.assertAllAnswer(first.formatted(12));
+            follow(release, "Roll the release back", terminal);
+            shop.rollOut("v2");
+            follow(release, "Remove a property", terminal);
+
+            // when all disks are lost, then the new store has the secret without which no replica starts
+            terminal.run("raft-config backup shop.backup").success();
+            shop.stopAll();
+            terminal.run("rm -r data").success();
+            follow("docs/how-to/operations.md", "Restore before the service starts", terminal);
+            shop.startAll("v2");
+            shop.assertAllAnswer(second);
+
+            // when the service leaves, then it has the same values without the dependency
+            follow(leave, "Export the values", terminal);
+            List<String> excerpts = Tutorial.read(leave, "Build the service without the store").excerpts();
+            shop.addProperties(excerpts.get(0));
+            shop.useDependencies(excerpts.get(1));
+            shop.build("v3");
+            assertThat(directory.resolve("v3/lib/main")).isDirectoryNotContaining("glob:**raft*");
+            terminal.run("export TIX_API_KEY=k-1").success();
+            shop.rollOut("v3");
+            shop.assertAllAnswer(second);
+
+            // and no replica has ever answered with a value of its file
+            assertThat(shop.answers()).containsOnly(first.formatted(20), first.formatted(12), second);
+        }
+    }
+
+    private void follow(String page, String heading, Terminal terminal) throws IOException {
+        List<Step> steps = Tutorial.read(page, heading).steps();
+        assertThat(steps).as(heading).isNotEmpty();
+        SoftAssertions softly = new SoftAssertions();
+        for (Step step : steps) {
+            perform(step, step.commands(), terminal, softly);
+        }
+        softly.assertAll();
     }
 
     private Map<String, String> onLoopback() {
