@@ -93,6 +93,8 @@ final class EffectiveValues {
         if (property.isTrue("effective") || property.has("rejectedBy")) {
             byName.put(name, stored(name, property));
             forms.addStored(name, property);
+        } else if (winner.isMissing() && property.has("ignoredBy") && byName.containsKey(name)) {
+            byName.computeIfPresent(name, (same, deployed) -> deployed.with("ignoredBy", property.at("ignoredBy")));
         } else if (winner.isMissing()) {
             // The name is protected there, or a trial has replaced its value for a while.
             byName.put(name, Json.EMPTY.with("name", name).with("masked", true).with("origin", "unknown")
@@ -123,7 +125,8 @@ final class EffectiveValues {
     }
 
     private Json stored(String name, Json property) {
-        return property.only(Set.of("value", "masked", "revision", "effect", "rejectedBy")::contains).with("name", name)
+        return property.only(Set.of("value", "masked", "revision", "effect", "rejectedBy", "ignoredBy")::contains)
+                .with("name", name)
                 .with("origin", property.text("name").equals("%" + application + "." + name) ? "own" : "shared")
                 .with("storedAs", property.text("name"));
     }
@@ -161,6 +164,7 @@ final class EffectiveValues {
         if (property.text("effect").equals("unused")) {
             notes.add("the application does not read it");
         }
+        property.texts("ignoredBy").forEach(it -> notes.add(it + " ignores the stored value"));
         if (property.has("restartPending")) {
             notes.add("an instance keeps an older value until it restarts");
         }

@@ -59,6 +59,18 @@ class EffectiveValuesTest {
     }
 
     @Test
+    void aBeanThatIgnoresTheStoredValueIsNamed() {
+        store.at("/applications/orders/effective", json("""
+                {'properties':[{'name':'file','value':'5','effective':false,'effect':'unused','ignoredBy':['Early#file']},
+                 {'name':'own','value':'6','effective':true,'effect':'live','ignoredBy':['Filter']}]}"""));
+        assertThat(list("file")).containsExactly("file 1 application.properties (Early#file ignores the stored value)");
+        assertThat(list("own")).containsExactly("own 6 a shared value (Filter ignores the stored value)");
+
+        store.answer(json("{'name':'file','value':'5','revision':7,'effect':'unused','ignoredBy':['Early#file']}"));
+        assertThat(user.run("set", "file", "5").success()).contains("(ignored by Early#file, which is created before");
+    }
+
+    @Test
     void printsOneValueOnlyIfItIsKnown() {
         assertThat(user.run("get", "own", "--app", "orders", "--effective", "--json").success())
                 .isEqualTo("{\"value\":\"5\",\"name\":\"own\",\"origin\":\"own\",\"storedAs\":\"%orders.own\"}\n");

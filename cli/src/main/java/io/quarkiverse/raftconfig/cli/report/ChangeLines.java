@@ -54,8 +54,13 @@ public final class ChangeLines {
         }
         // An overridden value has no effect.
         boolean isOverridden = change.has("shadowedBy") && !change.has("inactiveProfile");
-        if (change.has("effect") && !isOverridden) {
+        boolean isIgnored = change.has("ignoredBy") && !change.has("inactiveProfile") && !isOverridden;
+        if (change.has("effect") && !isOverridden && !(isIgnored && change.text("effect").equals("unused"))) {
             notes.add(effect(change));
+        }
+        if (isIgnored) {
+            notes.add("ignored by " + String.join(" and ", change.texts("ignoredBy"))
+                    + ", which is created before the store is read");
         }
         List<String> users = change.list("usedBy").stream().map(it -> it.text("application")).distinct().toList();
         if (users.size() > 1) {
