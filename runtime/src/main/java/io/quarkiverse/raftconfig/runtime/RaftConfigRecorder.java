@@ -69,6 +69,11 @@ public class RaftConfigRecorder {
         ConfigScopeContext.ofApplication().holdFromTheStart(prefixesByPlace);
     }
 
+    /** Recorded at static init. See {@link ConfigScopeContext#setNarrowCalls}. */
+    public void setNarrowCalls(Map<String, List<String>> prefixesByCall) {
+        ConfigScopeContext.ofApplication().setNarrowCalls(prefixesByCall);
+    }
+
     /** Only for an application with an HTTP server. See {@link HttpRequestObserver#ignore}. */
     public void trialsIgnoreRequests(String root, List<String> paths) {
         Arc.container().instance(HttpRequestObserver.class).get().ignore(root, paths);

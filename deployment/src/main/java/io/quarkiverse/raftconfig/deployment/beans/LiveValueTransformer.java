@@ -32,8 +32,7 @@ public record LiveValueTransformer(IndexView index) implements InjectionPointsTr
         AnnotationInstance property = context.getQualifiers().stream().filter(it -> it.name().equals(CONFIG_PROPERTY))
                 .findFirst().orElse(null);
         if (property != null) {
-            String name = string(property, "name", "");
-            replace(context, false, name.isEmpty() ? defaultName(target) : name, typeOf(target),
+            replace(context, false, nameOf(property, target), typeOf(target),
                     string(property, "defaultValue", ConfigProperty.UNCONFIGURED_VALUE));
         } else if (context.getQualifiers().isEmpty()) {
             Type type = typeOf(target);
@@ -66,7 +65,11 @@ public record LiveValueTransformer(IndexView index) implements InjectionPointsTr
     }
 
     /** MP Config §5.1: without a name it is that of the class and the member. */
-    public static String defaultName(AnnotationTarget target) {
+    public static String nameOf(AnnotationInstance property, AnnotationTarget target) {
+        String name = string(property, "name", "");
+        if (!name.isEmpty()) {
+            return name;
+        }
         boolean isField = target.kind() == AnnotationTarget.Kind.FIELD;
         ClassInfo type = isField ? target.asField().declaringClass() : target.asMethodParameter().method().declaringClass();
         String member = isField ? target.asField().name() : target.asMethodParameter().name();

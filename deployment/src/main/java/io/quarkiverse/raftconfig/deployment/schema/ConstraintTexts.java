@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.deployment.schema;
 
+import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import org.jboss.jandex.DotName;
 import org.jboss.jandex.FieldInfo;
 import org.jboss.jandex.IndexView;
 import org.jboss.jandex.MethodInfo;
+import org.jboss.jandex.MethodParameterInfo;
 
 /** The constraints of Bean Validation on a member and in its type, as in the source code. */
 final class ConstraintTexts {
@@ -39,6 +41,11 @@ final class ConstraintTexts {
         ClassInfo info = index.getClassByName(type);
         FieldInfo field = info == null ? null : info.field(name);
         return field == null ? List.of() : texts(field.annotations());
+    }
+
+    /** Bean Validation ignores static methods. */
+    List<String> ofParameter(MethodParameterInfo parameter) {
+        return Modifier.isStatic(parameter.method().flags()) ? List.of() : texts(parameter.annotations());
     }
 
     /** The constraints of a method without parameters, also if a supertype declares it. */

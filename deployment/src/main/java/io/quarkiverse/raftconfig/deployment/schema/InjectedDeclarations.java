@@ -8,6 +8,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.jandex.AnnotationInstance;
@@ -16,16 +17,18 @@ import org.jboss.jandex.AnnotationValue;
 import org.jboss.jandex.ClassInfo;
 import org.jboss.jandex.DotName;
 import org.jboss.jandex.FieldInfo;
-import org.jboss.jandex.MethodInfo;
+import org.jboss.jandex.MethodParameterInfo;
 import org.jboss.jandex.Type;
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.deployment.beans.ApplicationCode;
 import io.quarkiverse.raftconfig.deployment.beans.JandexTypes;
 import io.quarkiverse.raftconfig.deployment.beans.LiveInjectionPoints;
 import io.quarkiverse.raftconfig.deployment.beans.LiveValueTransformer;
 import io.quarkiverse.raftconfig.runtime.schema.DeclarationTrait;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
+import io.quarkus.arc.WithCaching;
 import io.quarkus.arc.processor.InjectionPointInfo;
 
 /** The property that a {@code @ConfigProperty} declares. */
@@ -40,9 +43,12 @@ final class InjectedDeclarations {
     private final InjectionPointInfo point;
     private final ConstraintTexts constraints;
     private final LiveInjectionPoints points;
+    private final ApplicationCode code;
     private @Nullable String defaultValue;
 
-    InjectedDeclarations(InjectionPointInfo point, ConstraintTexts constraints, LiveInjectionPoints points) {
+    InjectedDeclarations(InjectionPointInfo point, ConstraintTexts constraints, LiveInjectionPoints points,
+            ApplicationCode code) {
+        this.code = code;
         this.points = points;
         this.point = point;
         this.constraints = constraints;
@@ -56,22 +62,31 @@ final class InjectedDeclarations {
         if (property == null || target == null) {
             return List.of();
         }
-        AnnotationValue given = property.value("name");
-        String name = given != null && !given.asString().isEmpty() ? given.asString()
-                : LiveValueTransformer.defaultName(target);
+        String name = LiveValueTransformer.nameOf(property, target);
         AnnotationValue declaredDefault = property.value("defaultValue");
         defaultValue = declaredDefault == null || declaredDefault.asString().equals(ConfigProperty.UNCONFIGURED_VALUE) ? null
                 : declaredDefault.asString();
         if (target.kind() == AnnotationTarget.Kind.FIELD) {
             FieldInfo field = target.asField();
-            return declared(name, field.declaringClass(), field.name());
+            return declared(name, field.declaringClass(), field.name(),
+                    constraints.ofField(field.declaringClass().name(), field.name()));
         }
-        MethodInfo method = target.asMethodParameter().method();
-        return declared(name, method.declaringClass(), method.name() + "(" + target.asMethodParameter().name() + ")");
+        MethodParameterInfo parameter = target.asMethodParameter();
+        ClassInfo in = parameter.method().declaringClass();
+        // The field must take the value as the parameter does, also if that is a list or an Optional.
+        FieldInfo field = code.fieldOf(parameter).map(in::field)
+                .filter(it -> JandexTypes.valueType(it.type()).equals(JandexTypes.valueType(parameter.type()))).orElse(null);
+        List<String> ofField = field == null ? List.of() : constraints.ofField(in.name(), field.name());
+        List<PropertyDeclaration> all = declared(name, in, parameter.method().name() + "(" + parameter.name() + ")",
+                Stream.concat(constraints.ofParameter(parameter).stream(), ofField.stream()).distinct().toList());
+        return field == null || ofField.isEmpty() ? all : all.stream().map(it -> it.assignedTo(field.name())).toList();
     }
 
-    private List<PropertyDeclaration> declared(String name, ClassInfo in, String member) {
-        boolean live = points.isLive(point) || points.isOfRequests(point);
+    private List<PropertyDeclaration> declared(String name, ClassInfo in, String member, List<String> written) {
+        // Its first value is read after the creation of its bean, so no change replaces that bean.
+        boolean isCaching = point.isProgrammaticLookup()
+                && point.getAnnotationTarget().hasDeclaredAnnotation(WithCaching.class);
+        boolean live = (points.isLive(point) && !isCaching) || points.isOfRequests(point);
         boolean optional = false;
         boolean wrapped = false;
         Type type = point.getType();
@@ -79,7 +94,7 @@ final class InjectedDeclarations {
             if (type.kind() != Type.Kind.PARAMETERIZED_TYPE) {
                 return List.of();
             }
-            live |= JandexTypes.isLive(type);
+            live |= JandexTypes.isLive(type) && !isCaching;
             wrapped |= JandexTypes.isLive(type) && !type.name().equals(LiveValueTransformer.LIVE_VALUE);
             optional |= OPTIONAL.contains(type.name().toString());
             type = type.asParameterizedType().arguments().get(0);
@@ -91,7 +106,7 @@ final class InjectedDeclarations {
         }
         optional |= OPTIONAL.contains(value.raw());
         // A validator can check the content of a LiveValue, an Optional or a collection, but not the result of a Supplier.
-        List<String> rules = wrapped || member.endsWith(")") ? List.of() : constraints.ofField(in.name(), member);
+        List<String> rules = wrapped ? List.of() : written;
         List<PropertyDeclaration> all = new ArrayList<>();
         // Quarkus does not look up the value of a Supplier, a Provider or an Instance at the start.
         boolean required = !optional && !wrapped && (defaultValue == null || defaultValue.isEmpty());
@@ -105,7 +120,8 @@ final class InjectedDeclarations {
                     member,
                     false, null, rules));
         }
-        if (!JandexTypes.isLive(point.getType())) {
+        addTrait(all, DeclarationTrait.READ_AT_FIRST_USE, isCaching);
+        if (!JandexTypes.isLive(point.getType()) || isCaching) {
             addTrait(all, DeclarationTrait.ALSO_KEPT, points.isAlsoKept(point));
             addTrait(all, DeclarationTrait.MADE_LIVE, live && !points.isAskedFor(point) && !points.isOfRequests(point));
             addTrait(all, DeclarationTrait.LIFETIME_UNKNOWN, !live && points.hasUnknownLifetime(point));

@@ -15,6 +15,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jboss.jandex.IndexView;
 
 import io.quarkiverse.raftconfig.deployment.RaftConfigEnabled;
+import io.quarkiverse.raftconfig.deployment.beans.ApplicationCode;
 import io.quarkiverse.raftconfig.deployment.beans.ConfigCallFinder;
 import io.quarkiverse.raftconfig.deployment.beans.LiveInjectionPoints;
 import io.quarkiverse.raftconfig.deployment.beans.LiveValueProcessor;
@@ -62,8 +63,9 @@ public final class SchemaProcessor {
         LiveInjectionPoints points = new LiveInjectionPoints(beans.getContext().beans().collect(), nonReloadable,
                 index.getComputingIndex(),
                 config.makesLive(Live.MAPPINGS));
+        ApplicationCode code = new ApplicationCode(index.getIndex());
         for (InjectionPointInfo point : beans.getContext().getInjectionPoints()) {
-            declarations.addAll(new InjectedDeclarations(point, constraints, points).all());
+            declarations.addAll(new InjectedDeclarations(point, constraints, points, code).all());
         }
         for (ConfigMappingBuildItem mapping : mappings) {
             roots.add(new MappingRoot(mapping.getPrefix(), mapping.getConfigClass().getName(), false,

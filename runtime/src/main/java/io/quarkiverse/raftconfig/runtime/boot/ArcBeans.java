@@ -36,7 +36,8 @@ final class ArcBeans {
     static Set<String> classesOfExisting() {
         ArcContainer container = Arc.container();
         return container == null ? Set.of()
-                : Stream.of(Singleton.class, ApplicationScoped.class).map(container::getActiveContext)
+                : Stream.of(Singleton.class, ApplicationScoped.class, ConfigScoped.class).map(container::getActiveContext)
+                        .filter(Objects::nonNull)
                         .flatMap(it -> it.getState().getContextualInstances().keySet().stream())
                         .filter(it -> it.getKind() == InjectableBean.Kind.CLASS)
                         .flatMap(it -> Stream.<Class<?>> iterate(it.getBeanClass(), Objects::nonNull, Class::getSuperclass))

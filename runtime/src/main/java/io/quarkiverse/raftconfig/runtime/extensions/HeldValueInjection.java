@@ -29,6 +29,7 @@ import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkus.arc.BeanCreator;
 import io.quarkus.arc.SyntheticCreationalContext;
+import io.quarkus.arc.WithCaching;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.inject.ConfigProducerUtil;
 
@@ -101,7 +102,8 @@ public final class HeldValueInjection {
         Annotated annotated = point.getAnnotated();
         Bean<?> bean = point.getBean();
         return annotated == null || (bean != null && bean.getScope() == RequestScoped.class)
-                || (annotated.getBaseType() instanceof ParameterizedType type
-                        && List.of(Supplier.class, Provider.class, Instance.class).contains(type.getRawType()));
+                || (annotated.getBaseType() instanceof ParameterizedType type && (type.getRawType() == Supplier.class
+                        || (List.of(Provider.class, Instance.class).contains(type.getRawType())
+                                && !annotated.isAnnotationPresent(WithCaching.class))));
     }
 }

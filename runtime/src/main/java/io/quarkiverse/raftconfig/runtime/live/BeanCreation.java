@@ -11,14 +11,17 @@ import java.util.stream.Stream;
 
 import jakarta.enterprise.context.spi.CreationalContext;
 
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
+import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.runtime.source.RecordedInputs;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.InjectableBean;
+import io.smallrye.config.SmallRyeConfig;
 
 /**
  * One attempt to create an instance of a live bean: its result, and the properties and beans that it has used. These decide
@@ -30,6 +33,8 @@ final class BeanCreation {
     final InjectableBean<Object> bean;
     /** Whether the bean is live only because of the setting {@code live}. */
     final boolean isMadeLive;
+    /** Whether it began before the node started, so that it sees no stored value. */
+    final boolean isEarly;
     /** Null if the configuration was not complete yet. */
     final @Nullable RecordedInputs inputs;
     /** The instances of this scope that it has called; empty for a bean that had none. */
@@ -54,6 +59,8 @@ final class BeanCreation {
     BeanCreation(InjectableBean<?> bean, @Nullable ReloadEnvironment environment) {
         this.bean = (InjectableBean<Object>) bean;
         this.isMadeLive = isMadeLive(bean);
+        this.isEarly = environment == null
+                && ConfigProvider.getConfig().unwrap(SmallRyeConfig.class).getConfigSource(RaftConfigSource.NAME).isEmpty();
         this.inputs = environment == null ? null : environment.newInputs(isMadeLive);
         this.calls = new CallsInProgress(
                 isRestClient(bean) ? () -> ConfigScopeContext.ofApplication().require(this.bean) : null);

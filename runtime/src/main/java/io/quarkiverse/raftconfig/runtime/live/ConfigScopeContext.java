@@ -93,6 +93,11 @@ public final class ConfigScopeContext implements InjectableContext {
         keptValueTracker.holdFromTheStart(prefixesByPlace);
     }
 
+    /** @param prefixesByCall by {@link CallSites#key}, the prefixes of the names that the caller can keep */
+    public void setNarrowCalls(Map<String, List<String>> prefixesByCall) {
+        keptValueTracker.setNarrowCalls(prefixesByCall);
+    }
+
     /** Called while {@code bean} is created. SmallRye Config lists names from a cache, so only the build can find that out. */
     void recordListing(InjectableBean<?> bean) {
         if (listingBeans.contains(bean.getIdentifier())) {

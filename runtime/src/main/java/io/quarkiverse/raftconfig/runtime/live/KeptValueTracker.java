@@ -32,8 +32,8 @@ import io.quarkus.runtime.Application;
  * can report who still has the old value. Thread-safe.
  * <p>
  * The build knows which code that is, and which methods of mappings it calls directly. These names are held from the start, on
- * all instances alike. Other calls count when they happen, such as those in lambdas. The call stack only shows what ArC does
- * not pass on: the method of a proxy that was called, and its caller.
+ * all instances alike. Other calls count when they happen, such as those in lambdas. {@link CallSites} knows what a call can
+ * keep.
  */
 final class KeptValueTracker {
     private static final ThreadLocal<@Nullable Keeper> OF_THREAD = new ThreadLocal<>();
@@ -43,7 +43,8 @@ final class KeptValueTracker {
     private final AtomicInteger keepers = new AtomicInteger(1);
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private volatile Set<String> applicationPackages = Set.of();
-    private volatile Map<String, List<String>> knownCalls = Map.of();
+    private final Map<String, List<String>> knownCalls = new ConcurrentHashMap<>();
+    private final CallSites callSites = new CallSites();
     private volatile boolean isStarting = true;
     /** Null before the first observer of the start: until then, the application has no threads of its own. */
     private volatile @Nullable Thread starter;
@@ -58,8 +59,11 @@ final class KeptValueTracker {
     private record Keeper(String place, @Nullable BeanCreation during, @Nullable Class<?> creator, @Nullable Keeper outer) {
     }
 
-    /** @param prefix of the names that the call can return; empty for all that the bean has read */
-    private record Call(String place, InjectableBean<?> bean, String prefix) {
+    /**
+     * @param prefixes as {@link CallSites#keptPrefixes}
+     * @param isEarly as {@link BeanCreation#isEarly}, for the instance that was called
+     */
+    private record Call(String place, InjectableBean<?> bean, List<String> prefixes, boolean isEarly) {
     }
 
     KeptValueTracker(ConfigScopeContext context) {
@@ -88,18 +92,24 @@ final class KeptValueTracker {
         applicationPackages = packages;
     }
 
-    /** @param prefixesByPlace for code that may not have run yet, the names that the called methods of mappings return */
+    /** @param prefixesByPlace for code that may not have run yet, the names that it holds, or the prefixes of their groups */
     void holdFromTheStart(Map<String, List<String>> prefixesByPlace) {
-        knownCalls = prefixesByPlace;
+        knownCalls.putAll(prefixesByPlace);
+    }
+
+    void setNarrowCalls(Map<String, List<String>> prefixesByCall) {
+        callSites.setNarrow(prefixesByCall);
     }
 
     /** Hands over the calls so far, and from now on each new one. */
     void begin(ReloadEnvironment environment) {
         begunWith = environment;
         HypotheticalState atStart = environment.held().atStart();
+        // Such code has run already, and has not seen the stored values.
+        calls.stream().filter(Call::isEarly).map(Call::place).forEach(knownCalls::remove);
         knownCalls.forEach((place, prefixes) -> environment.readers().addCall(new KeptValues(place,
-                name -> prefixes.stream().anyMatch(prefix -> ParsedName.isBelow(prefix, name))
-                        && environment.schema().declarationsOf(name).stream().anyMatch(PropertyDeclaration::mapped),
+                name -> prefixes.contains(name) || (isBelow(prefixes, name)
+                        && environment.schema().declarationsOf(name).stream().anyMatch(PropertyDeclaration::mapped)),
                 atStart, atStart, true)));
         calls.forEach(call -> context.used(call.bean).ifPresent(used -> add(call, used, true, environment)));
     }
@@ -178,10 +188,11 @@ final class KeptValueTracker {
     /** This thread is about to call the instance of {@code used}. */
     void called(BeanCreation used) {
         String place = used.canBeKept() ? place() : null;
-        if (place == null) {
+        List<String> prefixes = place == null ? List.of() : callSites.keptPrefixes(used);
+        if (place == null || prefixes.isEmpty()) {
             return;
         }
-        Call call = new Call(place, used.bean, used.prefixes.isEmpty() ? "" : prefixOfCalledMethod(used.prefixes));
+        Call call = new Call(place, used.bean, prefixes, used.isEarly);
         ReloadEnvironment environment = calls.add(call) ? begunWith : null;
         if (environment != null) {
             add(call, used, false, environment);
@@ -223,10 +234,8 @@ final class KeptValueTracker {
         return isOfProxy(frame) || Config.class.isAssignableFrom(frame.getDeclaringClass());
     }
 
-    /** ArC does not pass the called method to the scope. The proxy's frame on the stack shows it. */
-    private static String prefixOfCalledMethod(Map<String, String> prefixes) {
-        return stack().walk(frames -> frames.dropWhile(it -> !isOfProxy(it)).takeWhile(KeptValueTracker::isOfProxy)
-                .flatMap(it -> Stream.ofNullable(prefixes.get(it.getMethodName()))).findFirst().orElse(""));
+    private static boolean isBelow(List<String> prefixes, String name) {
+        return prefixes.stream().anyMatch(it -> ParsedName.isBelow(it, name));
     }
 
     /** A proxy runs the constructor of its bean, and never uses the result. That of a REST client creates its filters. */
@@ -248,11 +257,13 @@ final class KeptValueTracker {
         HypotheticalState seen = hadValuesOfStart || used.inputs == null ? environment.held().atStart() : used.inputs.state();
         String place = BeanCreation.isMapping(call.bean) ? call.place
                 : call.place + ", which has called " + BeanCreation.describe(call.bean);
-        environment.readers().addCall(kept(place, name -> ParsedName.isBelow(call.prefix, name)
-                && inputs.stream()
-                        .anyMatch(it -> it.include(name) || (it.lists(name) && environment.schema().mayBeElement(name))),
-                seen,
-                environment));
+        Predicate<String> names = name -> isBelow(call.prefixes, name) && inputs.stream()
+                .anyMatch(it -> it.include(name) || (it.lists(name) && environment.schema().mayBeElement(name)));
+        if (call.isEarly) {
+            environment.readers().addEarlyCall(place, names);
+        } else {
+            environment.readers().addCall(kept(place, names, seen, environment));
+        }
     }
 
     private static Stream<BeanCreation> madeFrom(BeanCreation creation) {

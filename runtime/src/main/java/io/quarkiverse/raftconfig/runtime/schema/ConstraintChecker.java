@@ -1,8 +1,11 @@
 package io.quarkiverse.raftconfig.runtime.schema;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Comparator;
@@ -15,11 +18,14 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 import jakarta.validation.ConstraintViolation;
+import jakarta.validation.ElementKind;
 import jakarta.validation.Path;
 import jakarta.validation.ValidationException;
 import jakarta.validation.Validator;
+import jakarta.validation.executable.ExecutableValidator;
 import jakarta.validation.metadata.ConstraintDescriptor;
 
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
@@ -37,24 +43,67 @@ record ConstraintChecker(Validator validator, ClassLoader application) {
         }
         try {
             Class<?> type = Class.forName(declaration.declaredIn(), false, application);
-            Set<? extends ConstraintViolation<?>> violations;
-            Wrapped wrapped;
             String member = declaration.member();
+            Stream<ConstraintViolation<?>> violations;
             if (member.endsWith("()")) {
                 Method method = type.getMethod(member.substring(0, member.length() - 2));
-                wrapped = wrapped(method.getGenericReturnType(), declaration.type(), value);
-                violations = validator.forExecutables().validateReturnValue(unread(type), method, wrapped.value);
+                Wrapped wrapped = wrapped(method.getGenericReturnType(), declaration.type(), value);
+                violations = wrapped.own(validator.forExecutables().validateReturnValue(unread(type), method, wrapped.value));
+            } else if (member.endsWith(")")) {
+                violations = Stream.concat(ofParameter(type, declaration, value), declaration.assignedTo().isEmpty()
+                        ? Stream.empty()
+                        : ofField(type.getDeclaredField(declaration.assignedTo()), declaration, value));
             } else {
-                Field field = type.getDeclaredField(member);
-                wrapped = wrapped(field.getGenericType(), declaration.type(), value);
-                violations = validator.validateValue(type, member, wrapped.value);
+                violations = ofField(type.getDeclaredField(member), declaration, value);
             }
-            return violations.stream().filter(it -> depth(it.getPropertyPath()) >= wrapped.depth)
-                    .map(it -> reason(it, declaration)).sorted(Comparator.comparing(CodedReason::message)).distinct().toList();
+            return violations.map(it -> reason(it, declaration)).sorted(Comparator.comparing(CodedReason::message)).distinct()
+                    .toList();
         } catch (ReflectiveOperationException | LinkageError | ValidationException e) {
             RaftConfigLog.LOG.constraintsNotChecked(declaration.name(), declaration.declaredIn(), e.getClass().getName());
             return List.of();
         }
+    }
+
+    private Stream<ConstraintViolation<?>> ofField(Field field, PropertyDeclaration declaration, Object value) {
+        Wrapped wrapped = wrapped(field.getGenericType(), declaration.type(), value);
+        return wrapped.own(validator.validateValue(field.getDeclaringClass(), field.getName(), wrapped.value));
+    }
+
+    /** The validator checks all parameters at once. The others are null here, and their violations don't count. */
+    private Stream<ConstraintViolation<?>> ofParameter(Class<?> type, PropertyDeclaration declaration, Object value)
+            throws ReflectiveOperationException {
+        Parameter parameter = parameter(type, declaration);
+        Executable executable = parameter.getDeclaringExecutable();
+        int index = List.of(executable.getParameters()).indexOf(parameter);
+        Wrapped wrapped = wrapped(parameter.getParameterizedType(), declaration.type(), value);
+        Object[] arguments = new Object[executable.getParameterCount()];
+        arguments[index] = wrapped.value;
+        ExecutableValidator executables = validator.forExecutables();
+        return wrapped.own(executable instanceof Method method
+                ? executables.validateParameters(uninitialized(type), method, arguments)
+                : executables.validateConstructorParameters((Constructor<?>) executable, arguments))
+                .filter(it -> StreamSupport.stream(it.getPropertyPath().spliterator(), false)
+                        .anyMatch(node -> node.getKind() == ElementKind.PARAMETER
+                                && node.as(Path.ParameterNode.class).getParameterIndex() == index));
+    }
+
+    /** A class file need not have the names of parameters, so the name of the property identifies it. */
+    private static Parameter parameter(Class<?> type, PropertyDeclaration declaration) throws NoSuchMethodException {
+        String executable = declaration.member().substring(0, declaration.member().indexOf('('));
+        Stream<Executable> candidates = executable.equals("<init>") ? Stream.of(type.getDeclaredConstructors())
+                : Stream.<Executable> of(type.getDeclaredMethods()).filter(it -> it.getName().equals(executable));
+        return candidates.flatMap(it -> Stream.of(it.getParameters()))
+                .filter(it -> it.isAnnotationPresent(ConfigProperty.class))
+                .filter(it -> it.isNamePresent() ? declaration.member().equals(executable + "(" + it.getName() + ")")
+                        : it.getAnnotation(ConfigProperty.class).name().equals(Schema.withoutWildcards(declaration.name())))
+                .findFirst().orElseThrow(() -> new NoSuchMethodException(declaration.declaredBy()));
+    }
+
+    /** The validator asks for an instance, and uses only its class. A check must not run the constructor of a bean. */
+    private static Object uninitialized(Class<?> bean) throws ReflectiveOperationException {
+        Field unsafe = Class.forName("sun.misc.Unsafe").getDeclaredField("theUnsafe");
+        unsafe.setAccessible(true);
+        return unsafe.getType().getMethod("allocateInstance", Class.class).invoke(unsafe.get(null), bean);
     }
 
     /** A mapping without values: the validator needs only its class. */
@@ -67,6 +116,9 @@ record ConstraintChecker(Validator validator, ClassLoader application) {
      * @param depth the number of containers added around the written value, whose own constraints don't apply to it
      */
     private record Wrapped(Object value, int depth) {
+        Stream<ConstraintViolation<?>> own(Set<? extends ConstraintViolation<?>> violations) {
+            return violations.stream().filter(it -> ConstraintChecker.depth(it.getPropertyPath()) >= depth).map(it -> it);
+        }
     }
 
     private static Wrapped wrapped(Type declared, ValueType written, Object value) {

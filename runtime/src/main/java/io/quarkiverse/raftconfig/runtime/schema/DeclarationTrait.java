@@ -18,6 +18,8 @@ public enum DeclarationTrait {
     MADE_LIVE,
     /** In a bean that may live for a moment or until the stop, such as a {@code @Dependent} one that is looked up. */
     LIFETIME_UNKNOWN,
+    /** An {@code Instance} with {@code @WithCaching}: it reads the value at its first use, and keeps it. */
+    READ_AT_FIRST_USE,
     /** Read at each lookup of a bean. Whether the application keeps that bean is not known. */
     LOOKED_UP,
     /** The whole {@code cron} or {@code every} of a job, with a default value in the annotation. */

@@ -23,10 +23,11 @@ import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
  *        those of mappings
  * @param required whether the application does not start without a value. For mappings this depends on their other properties
  * @param traits what else is special about it
+ * @param assignedTo for a parameter, a field with constraints to which it is assigned; otherwise empty
  */
 public record PropertyDeclaration(String name, ValueType type, boolean optional, boolean live, String declaredIn, String member,
         boolean mapped, @Nullable String converter, List<String> constraints, @Nullable String defaultValue, boolean required,
-        Set<DeclarationTrait> traits) {
+        Set<DeclarationTrait> traits, String assignedTo) {
 
     /** Stands for the class if an expression in the deployed configuration refers to the property. */
     public static final String CONFIGURATION = "configuration";
@@ -34,6 +35,13 @@ public record PropertyDeclaration(String name, ValueType type, boolean optional,
     public PropertyDeclaration {
         constraints = List.copyOf(constraints);
         traits = Set.copyOf(traits);
+    }
+
+    public PropertyDeclaration(String name, ValueType type, boolean optional, boolean live, String declaredIn, String member,
+            boolean mapped, @Nullable String converter, List<String> constraints, @Nullable String defaultValue,
+            boolean required, Set<DeclarationTrait> traits) {
+        this(name, type, optional, live, declaredIn, member, mapped, converter, constraints, defaultValue, required, traits,
+                "");
     }
 
     /** The application starts without a value, or that depends on other properties. */
@@ -53,7 +61,12 @@ public record PropertyDeclaration(String name, ValueType type, boolean optional,
         more.addAll(traits);
         return new PropertyDeclaration(name, type, optional, live, declaredIn, member, mapped, converter, constraints,
                 defaultValue,
-                required, more);
+                required, more, assignedTo);
+    }
+
+    public PropertyDeclaration assignedTo(String field) {
+        return new PropertyDeclaration(name, type, optional, live, declaredIn, member, mapped, converter, constraints,
+                defaultValue, required, traits, field);
     }
 
     public boolean has(DeclarationTrait trait) {

@@ -16,11 +16,11 @@ public final class SchemaTextFormat {
     /** Its path on the class path. */
     public static final String RESOURCE = "META-INF/quarkus-raft-config/schema.tsv";
 
-    private static final String TITLE = "quarkus-raft-config schema 4";
+    private static final String TITLE = "quarkus-raft-config schema 5";
     private static final String MAPPING = "mapping";
     private static final String CLASS = "class";
     private static final String PROPERTY = "property";
-    private static final int PROPERTY_FIELDS = 12;
+    private static final int PROPERTY_FIELDS = 13;
 
     private SchemaTextFormat() {
     }
@@ -45,7 +45,8 @@ public final class SchemaTextFormat {
                 it.mapped() ? "mapped" : "injected", converter == null ? "" : converter,
                 // An empty default counts as none (MP Config).
                 defaultValue == null ? "" : defaultValue, it.required() ? "to start" : "",
-                it.traits().stream().sorted().map(DeclarationTrait::name).collect(Collectors.joining(" "))));
+                it.traits().stream().sorted().map(DeclarationTrait::name).collect(Collectors.joining(" ")),
+                it.assignedTo()));
         fields.addAll(it.constraints());
         return line(fields);
     }
@@ -84,7 +85,8 @@ public final class SchemaTextFormat {
                 converter.isEmpty() ? null : converter, fields.subList(PROPERTY_FIELDS, fields.size()),
                 defaultValue.isEmpty() ? null : defaultValue, !fields.get(10).isEmpty(),
                 Stream.of(fields.get(11).split(" ", -1)).filter(it -> !it.isEmpty()).map(DeclarationTrait::valueOf)
-                        .collect(Collectors.toSet()));
+                        .collect(Collectors.toSet()),
+                fields.get(12));
     }
 
     /** A regular expression in a constraint may contain any character. */

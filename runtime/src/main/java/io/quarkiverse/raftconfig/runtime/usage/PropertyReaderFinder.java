@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
@@ -45,6 +46,8 @@ public final class PropertyReaderFinder {
 
     /** Made by calling a live bean or mapping. */
     private final List<KeptValues> keptByCall = new CopyOnWriteArrayList<>();
+    /** By code that has called a live bean before the node started, the names that it has seen. */
+    private final List<Map.Entry<String, Predicate<String>>> earlyCalls = new CopyOnWriteArrayList<>();
     /** Made by reading the configuration, by the name that was read. */
     private final Map<String, KeptValues> keptByRead = new ConcurrentHashMap<>();
     private volatile Runnable onLateCopy = () -> {
@@ -168,6 +171,7 @@ public final class PropertyReaderFinder {
                 found.add(new MayKeep(name, kept));
             }
         }
+        earlyCalls.stream().filter(it -> it.getValue().test(name)).forEach(it -> found.add(new Early(it.getKey())));
         return found;
     }
 
@@ -207,7 +211,8 @@ public final class PropertyReaderFinder {
 
     private boolean isEarly(PropertyDeclaration place) {
         // Other methods with injected parameters are called later, such as producers and observers.
-        return !place.live() && !place.mapped() && earlyClasses.contains(place.declaredIn())
+        return !place.live() && !place.mapped() && !place.has(DeclarationTrait.READ_AT_FIRST_USE)
+                && earlyClasses.contains(place.declaredIn())
                 && (!place.member().endsWith(")") || place.member().startsWith("<init>("));
     }
 
@@ -227,12 +232,17 @@ public final class PropertyReaderFinder {
     }
 
     boolean mayBeEarly() {
-        return !earlyClasses.isEmpty();
+        return !earlyClasses.isEmpty() || !earlyCalls.isEmpty();
     }
 
     public void addCall(KeptValues kept) {
         keptByCall.add(kept);
         added(kept);
+    }
+
+    /** {@code place} has got {@code names} from a live bean before the node started, as it does at each start. */
+    public void addEarlyCall(String place, Predicate<String> names) {
+        earlyCalls.add(Map.entry(place, names));
     }
 
     private void added(KeptValues kept) {
