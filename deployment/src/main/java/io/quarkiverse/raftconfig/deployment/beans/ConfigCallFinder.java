@@ -2,9 +2,7 @@ package io.quarkiverse.raftconfig.deployment.beans;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -85,16 +83,25 @@ public final class ConfigCallFinder {
         return new ConfigCallFinder(index, false);
     }
 
+    /** The methods of the application that {@code callers} reach, also through the objects that they create. */
+    Stream<MethodFlow> reachedCode(Stream<MethodInfo> callers, ApplicationCode code) {
+        return codeOf(callers, it -> Stream.concat(calledBy(it), callbacks(it)), code);
+    }
+
     /**
-     * By the name of each class, the names of its methods that {@code code} reaches.
+     * The methods of the application that {@code callers} call.
      *
-     * @param opaque the classes whose methods are not followed
+     * @param opaque the classes whose methods are left out, and not followed
      */
-    Map<String, Set<String>> reachedMethods(Stream<MethodInfo> code, Set<String> opaque) {
-        return reachedFrom(code.map(Method::of),
-                method -> opaque.contains(method.owner.replace('/', '.')) ? Stream.empty() : calledBy(method)).stream()
-                .collect(Collectors.groupingBy(it -> it.owner.replace('/', '.'),
-                        Collectors.mapping(Method::name, Collectors.toSet())));
+    Stream<MethodFlow> calledCode(Stream<MethodInfo> callers, Set<String> opaque, ApplicationCode code) {
+        return codeOf(callers, method -> calledBy(method).filter(it -> !opaque.contains(it.owner.replace('/', '.'))), code);
+    }
+
+    /** A call of a library is not followed: {@code Object.hashCode} would lead to each class of the index. */
+    private static Stream<MethodFlow> codeOf(Stream<MethodInfo> callers, Function<Method, Stream<Method>> next,
+            ApplicationCode code) {
+        return MethodFlow.closure(callers.map(Method::of), it -> code.type(it.owner) == null ? Stream.empty() : next.apply(it))
+                .stream().flatMap(it -> code.method(it.owner, it.name, it.descriptor).stream());
     }
 
     /** Whether the creation of {@code bean} lists the names of the configuration. */
@@ -134,7 +141,8 @@ public final class ConfigCallFinder {
     }
 
     public Reach reachOf(Stream<MethodInfo> code) {
-        Set<Method> called = reachedFrom(code.map(Method::of), method -> Stream.concat(calledBy(method), callbacks(method)));
+        Set<Method> called = MethodFlow.closure(code.map(Method::of),
+                method -> Stream.concat(calledBy(method), callbacks(method)));
         boolean readsByName = called.stream().anyMatch(method -> CONFIGS.contains(method.owner));
         return new Reach(
                 called.stream().map(method -> method.owner.replace('/', '.') + "#" + method.name + "()")
@@ -145,7 +153,7 @@ public final class ConfigCallFinder {
 
     /** @param names of methods of the configuration */
     private boolean reaches(Stream<Method> callers, Set<String> names) {
-        return reachedFrom(callers, this::calledBy).stream()
+        return MethodFlow.closure(callers, this::calledBy).stream()
                 .anyMatch(method -> CONFIGS.contains(method.owner) && names.contains(method.name));
     }
 
@@ -153,15 +161,6 @@ public final class ConfigCallFinder {
     private Stream<Method> callbacks(Method method) {
         ClassInfo type = method.name.equals("<init>") ? index.getClassByName(method.owner.replace('/', '.')) : null;
         return type == null || ReloadableClassCheck.isLibrary(type) ? Stream.empty() : type.methods().stream().map(Method::of);
-    }
-
-    private static Set<Method> reachedFrom(Stream<Method> callers, Function<Method, Stream<Method>> next) {
-        Deque<Method> open = new ArrayDeque<>(callers.toList());
-        Set<Method> seen = new HashSet<>(open);
-        while (!open.isEmpty()) {
-            next.apply(open.pop()).filter(seen::add).forEach(open::add);
-        }
-        return seen;
     }
 
     /** The methods that ArC calls to create the bean. */

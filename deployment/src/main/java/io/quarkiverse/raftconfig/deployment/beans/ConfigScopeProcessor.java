@@ -53,7 +53,6 @@ import io.quarkus.deployment.annotations.Record;
 import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.builditem.ConfigClassBuildItem;
 import io.quarkus.runtime.Startup;
-import io.quarkus.runtime.StartupEvent;
 
 /** The scope {@link ConfigScoped}, and live mappings. An application that uses neither gets nothing of it. */
 public final class ConfigScopeProcessor {
@@ -122,13 +121,15 @@ public final class ConfigScopeProcessor {
         }
     }
 
-    /** Only the first instance would be initialized. */
+    /** Only the first instance would be initialized. The setting {@code live} allows only observers that just log. */
     @BuildStep(onlyIf = RaftConfigEnabled.class)
-    void rejectObserversOfTheStart(ValidationPhaseBuildItem phase, BuildProducer<ValidationErrorBuildItem> errors) {
+    void rejectObserversOfTheStart(ValidationPhaseBuildItem phase, CombinedIndexBuildItem index,
+            BuildProducer<ValidationErrorBuildItem> errors) {
         Set<BeanInfo> observing = phase.getContext().get(BuildExtension.Key.OBSERVERS).stream()
                 .filter(it -> !it.isSynthetic() && !Modifier.isStatic(it.getObserverMethod().flags())
-                        && it.getObservedType().name().equals(DotName.createSimple(StartupEvent.class)))
-                .map(ObserverInfo::getDeclaringBean).collect(Collectors.toSet());
+                        && it.getObservedType().name().equals(ReloadableClassCheck.STARTUP_EVENT))
+                .map(ObserverInfo::getDeclaringBean)
+                .filter(it -> LiveInjectionPoints.isAnnotated(it, index.getComputingIndex())).collect(Collectors.toSet());
         for (BeanInfo bean : phase.getContext().beans().withScope(SCOPE).classBeans()) {
             ClassInfo type = bean.getImplClazz();
             if (observing.contains(bean) || type.methods().stream().anyMatch(it -> it.hasDeclaredAnnotation(Startup.class))) {

@@ -95,6 +95,28 @@ public final class HeldNamesProcessor {
         }
     }
 
+    @BuildStep
+    @Record(ExecutionTime.STATIC_INIT)
+    @Consume(BeanContainerBuildItem.class)
+    void loops(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index,
+            ValidationPhaseBuildItem phase, NonReloadableBeansBuildItem nonReloadable) {
+        if (config.holdsNames()) {
+            recorder.holdFromTheStart(new LoopReadFinder(new ApplicationCode(index.getIndex()),
+                    phase.getContext().beans().collect(), nonReloadable).namesByPlace());
+        }
+    }
+
+    @BuildStep
+    @Record(ExecutionTime.STATIC_INIT)
+    @Consume(BeanContainerBuildItem.class)
+    void narrowCalls(RaftConfigBuildTimeConfig config, RaftConfigRecorder recorder, CombinedIndexBuildItem index,
+            ValidationPhaseBuildItem phase) {
+        if (config.live().isPresent()) {
+            recorder.setNarrowCalls(new NarrowCallFinder(new ApplicationCode(index.getIndex()))
+                    .prefixesByCall(phase.getContext().beans().withScope(ConfigScopeProcessor.SCOPE).classBeans().stream()));
+        }
+    }
+
     private static boolean canBeIntercepted(ClassInfo type, IndexView application) {
         boolean canBeBean = type.nestingType() == ClassInfo.NestingType.TOP_LEVEL
                 || (type.nestingType() == ClassInfo.NestingType.INNER && Modifier.isStatic(type.flags()));
@@ -121,7 +143,7 @@ public final class HeldNamesProcessor {
         boolean isShared = Stream.of(ReloadableClassCheck.CACHE_RESULT, DotNames.APPLICATION_SCOPED, DotNames.SINGLETON)
                 .anyMatch(method::hasAnnotation);
         return AnnotationInstance.builder(MayKeepValues.class)
-                .add("place", MappingCallFinder.place(declaration))
+                .add("place", KeepingCode.place(declaration))
                 .add("dependent", !isShared).buildWithTarget(declaration);
     }
 

@@ -10,9 +10,11 @@ import jakarta.inject.Provider;
 import org.jboss.jandex.ClassInfo;
 import org.jboss.jandex.IndexView;
 import org.jboss.jandex.Type;
+import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LiveValue;
 import io.quarkiverse.raftconfig.runtime.schema.ValueType;
+import io.smallrye.config.ConfigMapping;
 
 /** Converts types of the index to types of the schema. */
 public final class JandexTypes {
@@ -42,6 +44,12 @@ public final class JandexTypes {
     /** {@code type} first, and without {@code Object}. */
     public static Stream<ClassInfo> withSuperclasses(ClassInfo type, IndexView index) {
         return Stream.iterate(type, it -> it != null && it.superName() != null, it -> index.getClassByName(it.superName()));
+    }
+
+    /** Whether {@code type} is a mapping, or a group that is declared in one. */
+    static boolean isOfMapping(@Nullable ClassInfo type, IndexView index) {
+        return type != null && type.isInterface() && (type.hasDeclaredAnnotation(ConfigMapping.class)
+                || (type.enclosingClass() != null && isOfMapping(index.getClassByName(type.enclosingClass()), index)));
     }
 
     /** Whether an injection point of this type reads the value at each call. */

@@ -33,6 +33,28 @@ enum KnownSafeTypes {
     /** The methods of such classes that return something else each time. */
     CHANGING("now", "instant", "millis", "random", "generate"),
 
+    /** The methods of values and collections that only read or format them. */
+    SHOWING("valueOf|[a-z]+Value|format(ted)?|join|to[A-Z][A-Za-z]*|is[A-Z][A-Za-z]*|get|orElse|size|equals"),
+    /** The methods that write to the log, with their classes. */
+    LOGGING("((java.util.logging|org.jboss.logging|org.slf4j|org.apache.logging.log4j).Logger|io.quarkus.logging.Log)"
+            + ".((trace|debug|info|warn|error|fatal|log)[fv]?|warning|severe|fine)"),
+    /** Numbers, as types of properties and in descriptors, which lack the argument of {@code Optional}. */
+    NUMBER("byte|short|int|long|float|double", "java.util.Optional(Int|Long|Double)?",
+            "(java.util.Optional<)?(java.lang.(Byte|Short|Integer|Long|Float|Double)|java.math.Big(Integer|Decimal))>?"),
+    /** Meters whose state is in their registry, so that each instance of a bean gets the same one. */
+    METER("io.micrometer.core.instrument.(Counter|Timer|DistributionSummary)",
+            "io.opentelemetry.api.metrics.(Long|Double)(Counter|UpDownCounter|Histogram)"),
+    /**
+     * The methods that get such a meter, with their classes. Those that set percentiles or buckets are missing, because a
+     * registry ignores new ones.
+     */
+    METER_LOOKUP("io.micrometer.core.instrument.(MeterRegistry|Metrics).(counter|timer|summary)",
+            "io.micrometer.core.instrument.(Tags?.(of|and)|(Counter|Timer|DistributionSummary).builder)",
+            "io.micrometer.core.instrument.(Counter|Timer|DistributionSummary)$Builder.(tags?|description|baseUnit|register)",
+            "io.opentelemetry.api.metrics.Meter.(counter|upDownCounter|histogram)Builder",
+            "io.opentelemetry.api.metrics.[A-Za-z]+Builder.(setDescription|setUnit|ofLongs|ofDoubles|build)"),
+    /** Classes that return a function which calls the given one. */
+    WRAPS("io.smallrye.mutiny.unchecked.Unchecked"),
     /** The methods that change a collection. */
     MUTATOR("(add|put|remove|retain|replace|compute)[A-Za-z]*", "clear|merge|set|sort|shuffle|rotate|reverse|swap|fill"),
 
@@ -44,7 +66,8 @@ enum KnownSafeTypes {
             "java.util.(Collections?|[A-Za-z]*(List|Set|Map)|concurrent.Concurrent[A-Za-z]*Map|regex.Matcher)",
             "java.util.concurrent.Complet(ableFuture|ionStage)", "java.util.logging.Logger", "io.vertx.core.Future",
             "io.smallrye.mutiny.(groups.)?(Uni|Multi(?!Subscribe))[A-Za-z0-9$]*", "io.quarkus.narayana.jta.*",
-            "io.quarkus.hibernate.reactive.panache.Panache", "org.hibernate.(Session|reactive.mutiny.Mutiny$[A-Za-z]+)",
+            "io.quarkus.(hibernate.reactive.panache|mongodb.panache.common.reactive).Panache",
+            "org.hibernate.(Session|reactive.mutiny.Mutiny$[A-Za-z]+)",
             "io.smallrye.faulttolerance.api.(Typed)?Guard", "io.micrometer.core.instrument.Timer"),
 
     /** {@code @Dependent} beans of libraries that only lead to something shared. */

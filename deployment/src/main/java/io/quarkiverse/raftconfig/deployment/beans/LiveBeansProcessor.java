@@ -1,15 +1,17 @@
 package io.quarkiverse.raftconfig.deployment.beans;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import jakarta.enterprise.context.ApplicationScoped;
 
@@ -29,6 +31,7 @@ import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig.Live
 import io.quarkus.arc.deployment.AnnotationsTransformerBuildItem;
 import io.quarkus.arc.deployment.ValidationPhaseBuildItem;
 import io.quarkus.arc.processor.BeanInfo;
+import io.quarkus.arc.processor.BuildExtension;
 import io.quarkus.arc.processor.BuiltinScope;
 import io.quarkus.arc.processor.DotNames;
 import io.quarkus.deployment.annotations.BuildProducer;
@@ -101,10 +104,17 @@ public final class LiveBeansProcessor {
                     .map(BeanInfo::getIdentifier).sorted().collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8)));
             images.produce(new NativeImageResourceBuildItem(NonReloadableBeans.RESOURCE));
         }
-        NonReloadableBeansBuildItem nonReloadable = new NonReloadableBeansBuildItem(reasons.keySet(), withKeptResults);
+        ApplicationCode code = new ApplicationCode(index.getIndex());
+        NonReloadableBeansBuildItem nonReloadable = new NonReloadableBeansBuildItem(reasons.keySet(), withKeptResults,
+                beans.stream().flatMap(it -> new AsynchronousCaches(code).pointsOf(it, index.getComputingIndex()))
+                        .collect(Collectors.toSet()));
         if (config.makesLive(Live.BEANS)) {
-            logNonReloadableBeans(beans, reasons, classCheck,
+            SortedMap<String, String> kept = describeNonReloadable(beans, reasons, classCheck,
                     new LiveInjectionPoints(beans, nonReloadable, index.getComputingIndex(), config.makesLive(Live.MAPPINGS)));
+            if (!kept.isEmpty()) {
+                logAdvice(kept, code, new KeepingCode(index.getIndex(), beans, nonReloadable)
+                        .placesByUsedClass(phase.getContext().get(BuildExtension.Key.OBSERVERS)));
+            }
         }
         for (String name : config.liveExclude().orElse(List.of())) {
             if (beans.stream()
@@ -123,13 +133,17 @@ public final class LiveBeansProcessor {
         return LiveInjectionPoints.isScoped(bean) && !LiveInjectionPoints.isAnnotated(bean, index);
     }
 
-    /** @param reasons of the beans that have got the scope, but are non-reloadable */
-    private static void logNonReloadableBeans(List<BeanInfo> beans, Map<BeanInfo, String> reasons,
+    /**
+     * By the name of each class or producer that keeps a {@code @ConfigProperty}, the reason.
+     *
+     * @param reasons of the beans that have got the scope, but are non-reloadable
+     */
+    private static SortedMap<String, String> describeNonReloadable(List<BeanInfo> beans, Map<BeanInfo, String> reasons,
             ReloadableClassCheck classCheck,
             LiveInjectionPoints points) {
         Set<BeanInfo> producing = beans.stream().filter(BeanInfo::isProducer).map(BeanInfo::getDeclaringBean)
                 .collect(Collectors.toSet());
-        SortedSet<String> lines = new TreeSet<>();
+        SortedMap<String, String> lines = new TreeMap<>();
         for (BeanInfo bean : beans) {
             if (bean.isSynthetic() || !classCheck.isOfApplication(DependentBeanAnalyzer.declaringClass(bean))) {
                 continue;
@@ -138,26 +152,43 @@ public final class LiveBeansProcessor {
             boolean isKept = (!LiveInjectionPoints.isScoped(bean) || reasons.containsKey(bean))
                     && bean.getAllInjectionPoints().stream().anyMatch(points::isKept);
             if (isKept && bean.isProducerMethod() && classCheck.hasPlainProperty(bean.getTarget().orElseThrow().asMethod())) {
-                lines.add(type.name() + "#" + bean.getTarget().orElseThrow().asMethod().name() + "(): it is a producer");
+                lines.put(KeepingCode.place(bean.getTarget().orElseThrow().asMethod()), "it is a producer");
             }
             if (!bean.isClassBean() || !classCheck.hasPlainProperty(type)) {
                 continue;
             }
             if (reasons.containsKey(bean)) {
-                lines.add(type.name() + ": " + reasons.get(bean));
+                lines.put(type.name().toString(), reasons.get(bean));
             } else if (hasOneInstance(bean, classCheck)) {
-                lines.add(type.name() + ": "
-                        + Objects.requireNonNullElse(
-                                classCheck.whyItKeepsItsScope(type, BuiltinScope.APPLICATION.is(bean.getScope())),
-                                "it has its scope from a stereotype, a superclass or another extension"));
+                lines.put(type.name().toString(), Objects.requireNonNullElse(
+                        classCheck.whyItKeepsItsScope(type, BuiltinScope.APPLICATION.is(bean.getScope())),
+                        "it has its scope from a stereotype, a superclass or another extension"));
             } else if (isKept && BuiltinScope.DEPENDENT.is(bean.getScope())) {
-                lines.add(type.name() + ": " + (producing.contains(bean) ? ReloadableClassCheck.PRODUCES
+                lines.put(type.name().toString(), (producing.contains(bean) ? ReloadableClassCheck.PRODUCES
                         : "it is @Dependent, and a non-reloadable bean injects it"));
             }
         }
-        if (!lines.isEmpty()) {
+        return lines;
+    }
+
+    /** Nothing holds the properties of a {@code @ConfigScoped} bean, so that scope is bad advice if other code copies them. */
+    private static void logAdvice(SortedMap<String, String> reasons, ApplicationCode code,
+            Map<String, String> placesByUsedClass) {
+        List<String> free = new ArrayList<>();
+        List<String> copied = new ArrayList<>();
+        reasons.forEach((name, reason) -> code.withSupertypes(name.replace('.', '/')).stream()
+                .flatMap(it -> Stream.ofNullable(placesByUsedClass.get(it))).sorted().findFirst()
+                .ifPresentOrElse(place -> copied.add(name + ": " + reason + "; " + place + " may keep its values"),
+                        () -> free.add(name + ": " + reason)));
+        if (!free.isEmpty()) {
             LOG.infof("These beans keep their @ConfigProperty values until a restart. If a new instance of one does no harm, "
-                    + "make it @ConfigScoped. Otherwise inject a LiveValue.%n\t- %s", String.join("\n\t- ", lines));
+                    + "and its callers keep none of its values, make it @ConfigScoped. Otherwise inject a LiveValue.%n\t- %s",
+                    String.join("\n\t- ", free));
+        }
+        if (!copied.isEmpty()) {
+            LOG.infof("These beans keep their @ConfigProperty values until a restart, and other code may copy the values once. "
+                    + "Change that code first: with @ConfigScoped or a LiveValue in the bean alone, a write would report live "
+                    + "although the copy stays old.%n\t- %s", String.join("\n\t- ", copied));
         }
     }
 

@@ -49,14 +49,15 @@ public final class LiveInjectionPoints {
                 || (!isScoped(it) && !isDependent(it) && !isOfRequest(it))), beans,
                 it -> !it.getRequiredType().name().equals(DotNames.OBJECT));
         Predicate<InjectionPointInfo> isInjected = it -> !it.isProgrammaticLookup();
-        this.askedFor = pointsOf(beans.stream().filter(it -> isScoped(it) && isAnnotated(it, index)), beans, isInjected);
+        this.askedFor = pointsOf(beans.stream().filter(it -> asksForNewValues(it, index)), beans, isInjected);
         this.ofRequests = pointsOf(beans.stream().filter(LiveInjectionPoints::isOfRequest), beans, isInjected);
         this.keeping = pointsOf(
                 beans.stream().filter(it -> nonReloadable.isNonReloadable(it) || BuiltinScope.APPLICATION.is(it.getScope())
                         || BuiltinScope.SINGLETON.is(it.getScope())),
                 beans, isInjected);
-        this.unwatched = reachableFrom(beans.stream().filter(it -> isUnwatchedProducer(it, index) || cachesLater(it, index)),
-                beans, index);
+        Stream<InjectionPointInfo> ofProducers = beans.stream().filter(it -> isUnwatchedProducer(it, index))
+                .flatMap(it -> pointsToCall(it, index));
+        this.unwatched = reachableFrom(Stream.concat(ofProducers, nonReloadable.pointsOfAsynchronousCaches()), beans, index);
         this.allMappings = allMappings;
     }
 
@@ -151,30 +152,24 @@ public final class LiveInjectionPoints {
                 && !HeldNamesProcessor.canBeIntercepted(producer, index);
     }
 
-    /** Whether a cached result is computed after its method has returned, and so after its interceptors. */
-    private static boolean cachesLater(BeanInfo bean, IndexView index) {
-        return bean.isClassBean() && JandexTypes.withSuperclasses(bean.getImplClazz(), index)
-                .flatMap(it -> it.methods().stream()).filter(it -> it.hasDeclaredAnnotation(ReloadableClassCheck.CACHE_RESULT))
-                .flatMap(it -> Stream.concat(Stream.of(it.returnType()), it.parameterTypes().stream()))
-                .anyMatch(it -> KnownSafeTypes.ASYNCHRONOUS.has(it.name()));
+    /** {@code first}, and the points of all beans that can be called through them. */
+    private static Set<InjectionPointInfo> reachableFrom(Stream<InjectionPointInfo> first, Collection<BeanInfo> beans,
+            IndexView index) {
+        return MethodFlow.closure(first,
+                point -> point.isProgrammaticLookup() && point.getRequiredType().name().equals(DotNames.OBJECT) ? Stream.empty()
+                        : DependentBeanAnalyzer.beansOf(point, beans).filter(it -> !asksForNewValues(it, index))
+                                .flatMap(it -> pointsToCall(it, index)));
     }
 
-    /** The points of {@code callers}, and of all beans that these can call, except those that ask for new values. */
-    private static Set<InjectionPointInfo> reachableFrom(Stream<BeanInfo> callers, Collection<BeanInfo> beans,
-            IndexView index) {
-        Set<InjectionPointInfo> points = new HashSet<>();
-        Set<BeanInfo> seen = new HashSet<>();
-        Deque<BeanInfo> open = callers.collect(Collectors.toCollection(ArrayDeque::new));
-        for (BeanInfo bean = open.poll(); bean != null; bean = open.poll()) {
-            if (seen.add(bean)) {
-                points.addAll(bean.getAllInjectionPoints());
-                Stream.concat(Stream.ofNullable(bean.getDeclaringBean()), bean.getAllInjectionPoints().stream()
-                        .filter(it -> !it.isProgrammaticLookup() || !it.getRequiredType().name().equals(DotNames.OBJECT))
-                        .flatMap(it -> DependentBeanAnalyzer.beansOf(it, beans)))
-                        .filter(it -> !(isScoped(it) && isAnnotated(it, index))).forEach(open::add);
-            }
-        }
-        return points;
+    /** Those of {@code bean}, and for a producer also those of its class. */
+    private static Stream<InjectionPointInfo> pointsToCall(BeanInfo bean, IndexView index) {
+        return Stream
+                .concat(Stream.of(bean), Stream.ofNullable(bean.getDeclaringBean()).filter(it -> !asksForNewValues(it, index)))
+                .flatMap(it -> it.getAllInjectionPoints().stream());
+    }
+
+    static boolean asksForNewValues(BeanInfo bean, IndexView index) {
+        return isScoped(bean) && isAnnotated(bean, index);
     }
 
     static boolean isScoped(BeanInfo bean) {

@@ -3,21 +3,19 @@ package io.quarkiverse.raftconfig.deployment.beans;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.jboss.jandex.AnnotationInstance;
-import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.IndexView;
-import org.jboss.jandex.MethodInfo;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 import io.quarkus.arc.processor.BeanInfo;
-import io.quarkus.arc.processor.BuiltinScope;
 import io.quarkus.deployment.builditem.ConfigClassBuildItem;
 
 /**
@@ -35,8 +33,13 @@ record MappingCallFinder(IndexView index, Collection<BeanInfo> beans, NonReloada
                 .filter(it -> it.isClassBean() && LiveInjectionPoints.isScoped(it) && !nonReloadable.isNonReloadable(it))
                 .map(it -> it.getBeanClass().toString()).collect(Collectors.toSet());
         Map<String, List<String>> found = new TreeMap<>();
-        lastingCode(calls).forEach((place, code) -> {
-            Map<String, Set<String>> reached = calls.reachedMethods(code.stream(), live);
+        ApplicationCode code = new ApplicationCode(index);
+        MappingReadFinder reads = new MappingReadFinder(code, new LogAnalyzer(code));
+        new KeepingCode(index, beans, nonReloadable).byPlace().forEach((place, methods) -> {
+            // A producer may be in a live bean.
+            Set<String> opaque = new HashSet<>(live);
+            methods.forEach(it -> opaque.remove(it.declaringClass().name().toString()));
+            Map<String, Set<String>> reached = paths(calls.calledCode(methods.stream(), opaque, code), reads);
             List<String> prefixes = mappings.stream().flatMap(it -> prefixes(it, reached)).distinct().sorted().toList();
             if (!prefixes.isEmpty()) {
                 found.put(place, new ArrayList<>(prefixes));
@@ -45,35 +48,20 @@ record MappingCallFinder(IndexView index, Collection<BeanInfo> beans, NonReloada
         return found;
     }
 
-    /** The creations of non-reloadable beans, their producers, and the methods with cached results. */
-    private Map<String, List<MethodInfo>> lastingCode(ConfigCallFinder calls) {
-        Map<String, List<MethodInfo>> code = new HashMap<>();
-        BiConsumer<String, MethodInfo> add = (place, method) -> code.computeIfAbsent(place, it -> new ArrayList<>())
-                .add(method);
-        beans.stream()
-                .filter(it -> nonReloadable.isNonReloadable(it) || BuiltinScope.APPLICATION.is(it.getScope())
-                        || BuiltinScope.SINGLETON.is(it.getScope()))
-                .flatMap(ConfigCallFinder::createdWith).distinct().forEach(bean -> calls.creation(bean).forEach(
-                        method -> add.accept(bean.isClassBean() ? bean.getBeanClass().toString() : place(method), method)));
-        index.getAnnotations(ReloadableClassCheck.CACHE_RESULT).stream().map(AnnotationInstance::target)
-                .filter(it -> it.kind() == AnnotationTarget.Kind.METHOD
-                        && HeldNamesProcessor.canBeIntercepted(it.asMethod(), index))
-                .forEach(it -> add.accept(place(it.asMethod()), it.asMethod()));
-        return code;
+    /** By the name of each mapping, the paths in it that {@code methods} read. */
+    private static Map<String, Set<String>> paths(Stream<MethodFlow> methods, MappingReadFinder reads) {
+        Map<String, Set<String>> paths = new HashMap<>();
+        // A default method counts where it is called.
+        methods.filter(it -> it.isStatic() || reads.prefixOf(it.owner).isEmpty())
+                .forEach(method -> method.instructions(MethodInsnNode.class)
+                        .filter(it -> it.getOpcode() != Opcodes.INVOKESTATIC && reads.prefixOf(it.owner).isPresent())
+                        .forEach(call -> reads.of(call.owner, method, call).forEach(read -> paths
+                                .computeIfAbsent(call.owner.replace('/', '.'), it -> new HashSet<>()).add(read.path()))));
+        return paths;
     }
 
-    static String place(MethodInfo method) {
-        return method.declaringClass().name() + "#" + method.name() + "()";
-    }
-
-    /** A method without a name of its own, such as a default method, may read all of the mapping. */
     private static Stream<String> prefixes(ConfigClassBuildItem mapping, Map<String, Set<String>> reached) {
-        Set<String> methods = reached.get(mapping.getConfigClass().getName());
-        if (methods == null) {
-            return Stream.empty();
-        }
-        Map<String, String> byMethod = MappingNaming.prefixesByMethod(mapping.getConfigClass(), mapping.getPrefix());
-        // "class" stands for its class literal.
-        return methods.stream().filter(it -> !it.equals("class")).map(it -> byMethod.getOrDefault(it, mapping.getPrefix()));
+        return reached.getOrDefault(mapping.getConfigClass().getName(), Set.of()).stream()
+                .map(it -> MappingNaming.joined(mapping.getPrefix(), it));
     }
 }

@@ -24,7 +24,6 @@ import org.jboss.jandex.IndexView;
 import org.jboss.jandex.MethodInfo;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
@@ -35,7 +34,6 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.analysis.BasicValue;
 
 import io.quarkiverse.raftconfig.deployment.beans.ValueOrigins.Step;
-import io.smallrye.config.ConfigMapping;
 
 /**
  * Analyzes the bytecode of one bean, to decide whether it is safe to reload. It allows only code for which a second instance is
@@ -48,6 +46,8 @@ import io.smallrye.config.ConfigMapping;
  * Use a new analyzer for each check. A check returns the reason why the bean is non-reloadable, or null.
  */
 final class ReloadSafetyAnalyzer {
+    private static final Set<String> CREATION = Set.of("Ljakarta/inject/Inject;", "Ljakarta/annotation/PostConstruct;");
+
     private final ClassLoader loader;
     private final IndexView all;
     private final Predicate<String> isOwn;
@@ -58,7 +58,7 @@ final class ReloadSafetyAnalyzer {
     private record Method(ClassNode owner, MethodNode node) {
         boolean isCreation() {
             return node.name.equals("<init>") || (node.visibleAnnotations != null
-                    && node.visibleAnnotations.stream().anyMatch(it -> it.desc.equals("Ljakarta/inject/Inject;")));
+                    && node.visibleAnnotations.stream().anyMatch(it -> CREATION.contains(it.desc)));
         }
 
         /** The compiler names a lambda after its method: {@code lambda$pay$0}. */
@@ -75,13 +75,17 @@ final class ReloadSafetyAnalyzer {
         this.isOwn = name -> isOwn.test(name.replace('/', '.'));
     }
 
-    /** @param types the class of the bean, and its supertypes */
+    /**
+     * @param types the class of the bean, and its supertypes
+     * @param unused the methods that nothing calls
+     */
     @Nullable
-    String ofClass(List<ClassInfo> types) {
+    String ofClass(List<ClassInfo> types, List<MethodInfo> unused) {
         return ifReadable(() -> {
             List<Method> declared = types.stream().map(it -> read(it.name().toString('/')))
                     .flatMap(type -> type.methods.stream().map(it -> new Method(type, it))).toList();
-            List<Method> methods = declared.stream().filter(it -> !Modifier.isStatic(it.node.access)).toList();
+            List<Method> methods = declared.stream().filter(it -> !Modifier.isStatic(it.node.access)
+                    && unused.stream().map(MethodInfo::name).noneMatch(it.node.name::equals)).toList();
             return Stream.<Function<Method, @Nullable String>> of(this::state, it -> leak(it, Set.of(0)),
                     it -> it.isCreation() ? effect(it, methods) : null)
                     .flatMap(rule -> methods.stream().flatMap(it -> Stream.ofNullable(rule.apply(it))))
@@ -106,8 +110,32 @@ final class ReloadSafetyAnalyzer {
                     producer.descriptor()));
             boolean isNew = steps(method).stream()
                     .anyMatch(it -> it.instruction().getOpcode() == Opcodes.ARETURN && isNew(it.operand(0)));
-            return isNew && !isValue(Type.getReturnType(method.node.desc)) ? "it may have state" : effect(method, List.of());
+            return isNew && !isValueOrMeter(Type.getReturnType(method.node.desc)) ? "it may have state"
+                    : effect(method, List.of());
         });
+    }
+
+    /**
+     * Whether {@code method} may read a field of {@code bean}. {@link #ofClass} finds the other ways to get at the instance.
+     */
+    boolean usesInstance(ClassInfo bean, MethodInfo method) {
+        return ifReadable(
+                () -> usesInstance(bean.name().toString('/'), method.name(), method.descriptor()) ? "it does" : null) != null;
+    }
+
+    private boolean usesInstance(String bean, String name, String descriptor) {
+        Method method = find(bean, name, descriptor);
+        return method == null || (seen.add(List.of(method, SELF)) && steps(method).stream().anyMatch(step -> {
+            if (step.instruction() instanceof MethodInsnNode call) {
+                List<BasicValue> operands = step.operands(call);
+                boolean isOwnCall = call.getOpcode() != Opcodes.INVOKESTATIC && operands.lastIndexOf(SELF) == 0
+                        && call.owner.equals(bean);
+                return isOwnCall ? usesInstance(bean, call.name, call.desc) : operands.contains(SELF);
+            }
+            return step.instruction() instanceof InvokeDynamicInsnNode lambda
+                    ? step.operands(Type.getArgumentTypes(lambda.desc).length).contains(SELF)
+                    : step.instruction().getOpcode() == Opcodes.GETFIELD && SELF.equals(step.operand(0));
+        }));
     }
 
     private static @Nullable String ifReadable(Supplier<@Nullable String> answer) {
@@ -122,7 +150,7 @@ final class ReloadSafetyAnalyzer {
         for (Step step : steps(method)) {
             int opcode = step.instruction().getOpcode();
             if (step.instruction() instanceof FieldInsnNode field && opcode == Opcodes.PUTFIELD && SELF.equals(step.operand(1))
-                    && (!method.isCreation() || (isNew(step.operand(0)) && !isValue(Type.getType(field.desc))))) {
+                    && (!method.isCreation() || (isNew(step.operand(0)) && !isValueOrMeter(Type.getType(field.desc))))) {
                 return "its field " + field.name + " may have state";
             } else if (changesContent(step)) {
                 return method.describe() + " changes the content of a field";
@@ -139,7 +167,7 @@ final class ReloadSafetyAnalyzer {
             return changesContent(call.owner, call.name, call.desc, step.operands(call));
         } else if (step.instruction() instanceof InvokeDynamicInsnNode lambda) {
             List<BasicValue> captured = step.operands(Type.getArgumentTypes(lambda.desc).length);
-            return Arrays.stream(lambda.bsmArgs).filter(Handle.class::isInstance).map(Handle.class::cast)
+            return ApplicationCode.handlesOf(lambda)
                     .anyMatch(it -> changesContent(it.getOwner(), it.getName(), it.getDesc(), captured));
         }
         return (opcode == Opcodes.PUTFIELD && FIELD.equals(step.operand(1)))
@@ -206,7 +234,8 @@ final class ReloadSafetyAnalyzer {
                 return true;
             }
         }
-        if (selves.isEmpty() || (areFunctions && KnownSafeTypes.CALLS_BACK.has(call.owner))
+        if (selves.isEmpty()
+                || (areFunctions && (KnownSafeTypes.CALLS_BACK.has(call.owner) || KnownSafeTypes.WRAPS.has(call.owner)))
                 || call.owner.equals("java/util/Objects") || call.owner.equals("kotlin/jvm/internal/Intrinsics")) {
             return false;
         }
@@ -234,7 +263,7 @@ final class ReloadSafetyAnalyzer {
                 unknown = unknownCall(call.owner, call.name, call.desc,
                         call.getOpcode() == Opcodes.INVOKESTATIC || step.operands(call).indexOf(SELF) == 0, ofBean);
             } else if (step.instruction() instanceof InvokeDynamicInsnNode lambda) {
-                unknown = Arrays.stream(lambda.bsmArgs).filter(Handle.class::isInstance).map(Handle.class::cast)
+                unknown = ApplicationCode.handlesOf(lambda)
                         .flatMap(it -> unknownCall(it.getOwner(), it.getName(), it.getDesc(),
                                 it.getTag() == Opcodes.H_INVOKESTATIC || it.getOwner().equals(method.owner.name), ofBean)
                                 .stream())
@@ -254,9 +283,12 @@ final class ReloadSafetyAnalyzer {
             isKnown = isConfiguration(owner) || (!KnownSafeTypes.CHANGING.has(name) && !isMutation(owner, name));
         } else {
             Method target = isHelper && isOwn.test(owner) ? find(owner, name, descriptor) : null;
-            isKnown = name.equals("getClass") || (target != null && Stream.concat(Stream.of(target), ofBean.stream()
-                    .filter(it -> !it.isCreation() && it.node.name.equals(name) && it.node.desc.equals(descriptor)))
-                    .allMatch(it -> effect(it, ofBean) == null));
+            isKnown = name.equals("getClass")
+                    || KnownSafeTypes.METER_LOOKUP.has(owner + "." + name) || (target != null && Stream
+                            .concat(Stream.of(target), ofBean.stream()
+                                    .filter(it -> !it.isCreation() && it.node.name.equals(name)
+                                            && it.node.desc.equals(descriptor)))
+                            .allMatch(it -> effect(it, ofBean) == null));
         }
         return isKnown ? Optional.empty() : Optional.of("calls " + describe(owner, name));
     }
@@ -267,6 +299,10 @@ final class ReloadSafetyAnalyzer {
 
     private static boolean isNew(BasicValue value) {
         return BasicValue.REFERENCE_VALUE.equals(value);
+    }
+
+    private boolean isValueOrMeter(Type type) {
+        return isValue(type) || KnownSafeTypes.METER.has(type.getClassName());
     }
 
     private boolean isValue(Type type) {
@@ -281,9 +317,7 @@ final class ReloadSafetyAnalyzer {
     private boolean isConfiguration(String owner) {
         ClassInfo type = owner.startsWith("[") || owner.startsWith("java/") ? null
                 : all.getClassByName(owner.replace('/', '.'));
-        return KnownSafeTypes.CONFIG.has(owner)
-                || (type != null && type.isInterface() && (type.hasDeclaredAnnotation(ConfigMapping.class)
-                        || (type.enclosingClass() != null && isConfiguration(type.enclosingClass().toString('/')))));
+        return KnownSafeTypes.CONFIG.has(owner) || JandexTypes.isOfMapping(type, all);
     }
 
     private static String describe(String owner, String name) {

@@ -19,11 +19,13 @@ import org.jboss.jandex.DotName;
 import org.jboss.jandex.FieldInfo;
 import org.jboss.jandex.IndexView;
 import org.jboss.jandex.MethodInfo;
+import org.jboss.jandex.MethodParameterInfo;
 import org.jboss.jandex.Type;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkus.arc.processor.BuiltinScope;
 import io.quarkus.arc.processor.DotNames;
+import io.quarkus.runtime.StartupEvent;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMapping;
 
@@ -42,16 +44,15 @@ public final class ReloadableClassCheck {
     private static final DotName ADDED = DotName.createSimple("io.quarkus.arc.runtime.AdditionalBean");
     /** By the annotation, what happens once for an instance, or for one instance at a time. */
     private static final Map<String, String> ONCE = Map.of(
-            "jakarta.annotation.PostConstruct", "it has @PostConstruct",
             "jakarta.annotation.PreDestroy", "it has @PreDestroy",
             "jakarta.interceptor.AroundConstruct", "it has @AroundConstruct",
             "io.quarkus.runtime.Startup", "it has @Startup",
             "io.quarkus.runtime.Shutdown", "it has @Shutdown",
             "io.quarkus.arc.Lock", "it has @Lock, and two instances would have two locks",
-            "jakarta.enterprise.inject.Produces", PRODUCES,
             "org.eclipse.microprofile.reactive.messaging.Outgoing", "it has @Outgoing, and its stream would keep its values");
     private static final String OF_MANY_PROJECTS = "(io\\.(quark|smallrye)|org\\.(apache|eclipse|jboss)|(io|com)\\.github).*";
     static final DotName CACHE_RESULT = DotName.createSimple("io.quarkus.cache.CacheResult");
+    static final DotName STARTUP_EVENT = DotName.createSimple(StartupEvent.class);
     /** Events of these packages, and {@code Object}, announce the start or the stop. */
     private static final List<String> LIFECYCLE = List.of("io.quarkus.", "io.vertx.", "jakarta.", "java.lang.Object");
 
@@ -159,13 +160,14 @@ public final class ReloadableClassCheck {
         return Stream.of(
                 supertypes(type).filter(it -> excluded.contains(it.name().toString()))
                         .map(it -> "quarkus.raft-config.live-exclude names it"),
-                own.stream().flatMap(ReloadableClassCheck::callbacks), keptResults(type),
+                own.stream().flatMap(it -> callbacks(type, it)), keptResults(type),
                 own.stream().flatMap(this::mutableProperties),
                 own.stream().flatMap(it -> Stream.concat(Stream.ofNullable(it.superName()), it.interfaceNames().stream()))
                         .filter(it -> !KnownSafeTypes.SUPERTYPE.has(it)
                                 && own.stream().map(ClassInfo::name).noneMatch(it::equals))
                         .map(it -> "it is a subtype of " + it + ", which a framework may call only once"))
-                .flatMap(it -> it).findFirst().orElseGet(() -> analyzer(type).ofClass(own));
+                .flatMap(it -> it).findFirst()
+                .orElseGet(() -> analyzer(type).ofClass(own, new UnusedSetterFinder(new ApplicationCode(index)).of(own)));
     }
 
     /** A converter can return any object, and each instance of the bean gets a new one. */
@@ -275,18 +277,29 @@ public final class ReloadableClassCheck {
         return type != null && type.hasDeclaredAnnotation(marker);
     }
 
-    private static Stream<String> callbacks(ClassInfo type) {
+    /** @param type that of {@code bean}, or one of its supertypes */
+    private Stream<String> callbacks(ClassInfo bean, ClassInfo type) {
         return Stream.of(
                 ONCE.entrySet().stream().filter(it -> type.hasAnnotation(it.getKey())).map(Map.Entry::getValue).sorted(),
                 // Quarkus takes a method with a scope for a producer.
-                type.methods().stream().filter(it -> BuiltinScope.isIn(it.declaredAnnotations()))
-                        .map(it -> PRODUCES),
-                type.annotations(DotNames.OBSERVES).stream().map(it -> it.target().asMethodParameter().type().name())
+                type.methods().stream()
+                        .filter(it -> it.hasDeclaredAnnotation(DotNames.PRODUCES)
+                                || BuiltinScope.isIn(it.declaredAnnotations()))
+                        .filter(it -> analyzer(bean).usesInstance(bean, it)).map(it -> PRODUCES),
+                type.fields().stream().filter(it -> it.hasDeclaredAnnotation(DotNames.PRODUCES)).map(it -> PRODUCES),
+                type.annotations(DotNames.OBSERVES).stream().map(it -> it.target().asMethodParameter())
+                        .filter(it -> !onlyLogsTheStart(it)).map(it -> it.type().name())
                         .filter(it -> LIFECYCLE.stream().anyMatch(it.toString()::startsWith))
                         .map(it -> "it observes " + it.withoutPackagePrefix()),
                 type.methods().stream().filter(it -> Modifier.isSynchronized(it.flags()) && !Modifier.isStatic(it.flags()))
                         .map(it -> it.name() + "() is synchronized, and two instances would have two locks"))
                 .flatMap(it -> it);
+    }
+
+    private boolean onlyLogsTheStart(MethodParameterInfo event) {
+        ApplicationCode code = new ApplicationCode(index);
+        return event.type().name().equals(STARTUP_EVENT)
+                && code.method(event.method()).filter(new LogAnalyzer(code)::onlyLogs).isPresent();
     }
 
     private boolean isResource(ClassInfo type) {

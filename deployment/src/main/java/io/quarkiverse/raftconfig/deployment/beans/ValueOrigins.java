@@ -113,6 +113,8 @@ final class ValueOrigins extends BasicInterpreter {
             return result;
         } else if (call.owner.equals("java/util/Objects") && call.name.startsWith("requireNonNull")) {
             return values.get(0);
+        } else if (KnownSafeTypes.WRAPS.has(call.owner) && values.contains(SELF)) {
+            return SELF;
         } else if (isCollection(call.owner) && call.getOpcode() != INVOKESTATIC && FIELD.equals(values.get(0))) {
             return FIELD;
         } else {

@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 
 import jakarta.annotation.PostConstruct;
@@ -25,7 +26,9 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.util.TypeLiteral;
 import jakarta.inject.Inject;
+import jakarta.inject.Named;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
 
 import org.acme.messaging.Incoming;
 import org.eclipse.microprofile.config.Config;
@@ -40,10 +43,13 @@ import org.junit.jupiter.api.Test;
 import io.quarkus.arc.Lock;
 import io.quarkus.deployment.index.IndexWrapper;
 import io.quarkus.deployment.index.PersistentClassIndex;
+import io.quarkus.mongodb.panache.common.reactive.Panache;
+import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.quarkus.scheduler.Scheduled;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.unchecked.Unchecked;
 
 /** Which classes can be created anew without harm, and what the build says about the others. */
 @SuppressWarnings("unused")
@@ -150,10 +156,38 @@ class ReloadableClassCheckTest {
 
     @Test
     void whatHappensOnceMustNotHappenAgain() {
-        assertThat(why(Initialized.class, true)).isEqualTo("it has @PostConstruct");
+        assertThat(why(Initialized.class, true)).startsWith("its method load() calls Runnable.run()");
         assertThat(why(Starting.class, true)).isEqualTo("it observes StartupEvent");
         assertThat(why(Producing.class, true)).startsWith("it produces beans");
         assertThat(why(Closing.class, true)).startsWith("it is a subtype of java.lang.AutoCloseable");
+    }
+
+    @Test
+    void aCallbackMayComputeOrLog() {
+        assertThat(why(ComputingLater.class, true)).isNull();
+        assertThat(why(LoggingTheStart.class, true)).isNull();
+        assertThat(why(LoggingTheStop.class, true)).isEqualTo("it observes ShutdownEvent");
+    }
+
+    @Test
+    void aProducerMustNotReadAField() {
+        assertThat(why(ProducingConstants.class, true)).isNull();
+        assertThat(List.of(ProducingInHelper.class, ProducingInLambda.class, ProducingAField.class))
+                .allSatisfy(it -> assertThat(why(it, true)).startsWith("it produces beans"));
+    }
+
+    @Test
+    void aSetterIsStateOnlyIfSomethingMayCallIt() {
+        assertThat(why(WithSetter.class, true)).isNull();
+        assertThat(List.of(WithCalledSetter.class, WithReferencedSetter.class, WithAnnotatedSetter.class, WithNamedSetter.class,
+                WithOverridingSetter.class, Populated.class, Routed.class))
+                .allSatisfy(it -> assertThat(why(it, true)).as("%s", it).isEqualTo("its field limit may have state"));
+    }
+
+    @Test
+    void aWrappedLambdaStillRefersToTheInstance() {
+        assertThat(why(Wrapping.class, true)).isNull();
+        assertThat(why(HandingOutWrapped.class, true)).startsWith("its method task() returns or stores the instance");
     }
 
     @Test
@@ -353,9 +387,12 @@ class ReloadableClassCheckTest {
     }
 
     static class Producing {
+        @ConfigProperty(name = "a")
+        String greeting;
+
         @Produces
         StringBuilder log() {
-            return new StringBuilder();
+            return new StringBuilder(greeting);
         }
 
         @Produces
@@ -498,13 +535,18 @@ class ReloadableClassCheckTest {
     }
 
     static class Initialized {
+        @Inject
+        Runnable loader;
+
         @PostConstruct
         void load() {
+            loader.run();
         }
     }
 
     static class Starting {
-        void start(@Observes StartupEvent event) {
+        void start(@Observes StartupEvent event, Runnable loader) {
+            loader.run();
         }
     }
 
@@ -556,6 +598,174 @@ class ReloadableClassCheckTest {
 
         WithClock(Clock clock) {
             startedAt = clock.instant();
+        }
+    }
+
+    static class ComputingLater {
+        private Duration timeout = Duration.ZERO;
+
+        @ConfigProperty(name = "seconds")
+        int seconds;
+
+        @PostConstruct
+        void compute() {
+            timeout = Duration.ofSeconds(seconds);
+        }
+    }
+
+    static class LoggingTheStart {
+        private static final Logger LOG = Logger.getLogger(LoggingTheStart.class);
+
+        @ConfigProperty(name = "dry-run")
+        boolean dryRun;
+
+        void start(@Observes StartupEvent event) {
+            if (dryRun) {
+                LOG.warn("dry run");
+            }
+        }
+    }
+
+    static class LoggingTheStop {
+        void stop(@Observes ShutdownEvent event) {
+            Logger.getLogger(LoggingTheStop.class).info("stopping");
+        }
+    }
+
+    static class ProducingConstants extends WithHosts {
+        @Produces
+        String name() {
+            return prefix() + "name";
+        }
+
+        String prefix() {
+            return "a ";
+        }
+    }
+
+    static class ProducingInHelper extends WithHosts {
+        @Produces
+        String name() {
+            return first();
+        }
+
+        private String first() {
+            return hosts.get(0);
+        }
+    }
+
+    static class ProducingInLambda extends WithHosts {
+        @Produces
+        String name() {
+            return Optional.of(0).map(it -> hosts.get(it)).orElseThrow();
+        }
+    }
+
+    static class ProducingAField {
+        @Produces
+        @ConfigProperty(name = "a")
+        String greeting;
+    }
+
+    static class WithSetter {
+        int limit;
+
+        void setLimit(int limit) {
+            this.limit = limit;
+        }
+    }
+
+    static class WithCalledSetter {
+        int limit;
+
+        void setLimit(int limit) {
+            this.limit = limit;
+        }
+    }
+
+    static class WithReferencedSetter {
+        int limit;
+
+        void setLimit(int limit) {
+            this.limit = limit;
+        }
+    }
+
+    static class WithAnnotatedSetter {
+        int limit;
+
+        @QueryParam("limit")
+        void setLimit(int limit) {
+            this.limit = limit;
+        }
+    }
+
+    @Named
+    static class WithNamedSetter {
+        int limit;
+
+        void setLimit(int limit) {
+            this.limit = limit;
+        }
+    }
+
+    interface Limited {
+        void setLimit(int limit);
+    }
+
+    static class WithOverridingSetter implements Limited {
+        int limit;
+
+        @Override
+        public void setLimit(int limit) {
+            this.limit = limit;
+        }
+    }
+
+    static class Populated {
+        int limit;
+
+        void setLimit(int limit) {
+            this.limit = limit;
+        }
+    }
+
+    static class Routed {
+        int limit;
+
+        void setLimit(int limit) {
+            this.limit = limit;
+        }
+    }
+
+    static class Caller {
+        int call(WithSetter read, WithCalledSetter called, WithReferencedSetter referenced, List<IntConsumer> setters) {
+            called.setLimit(1);
+            setters.add(referenced::setLimit);
+            return read.limit;
+        }
+    }
+
+    /** As with a JSON mapper that updates an object, or a route that names a class. */
+    static class Reflecting {
+        @Inject
+        Populated populated;
+
+        void update(Consumer<Object> framework) {
+            framework.accept(populated);
+            framework.accept(Routed.class);
+        }
+    }
+
+    static class Wrapping extends WithHosts {
+        Uni<String> first() {
+            return Panache.withTransaction(() -> Uni.createFrom().item(Unchecked.supplier(() -> hosts.get(0))));
+        }
+    }
+
+    static class HandingOutWrapped extends WithHosts {
+        Supplier<String> task() {
+            return Unchecked.supplier(() -> hosts.get(0));
         }
     }
 }

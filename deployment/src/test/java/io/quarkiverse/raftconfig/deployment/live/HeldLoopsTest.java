@@ -1,0 +1,292 @@
+package io.quarkiverse.raftconfig.deployment.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jboss.logging.Logger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.ConfigStore;
+import io.quarkiverse.raftconfig.LiveValue;
+import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
+import io.quarkiverse.raftconfig.runtime.live.ReloadScheduler;
+import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
+import io.quarkus.arc.Unremovable;
+import io.quarkus.test.QuarkusUnitTest;
+import io.smallrye.config.ConfigMapping;
+import io.smallrye.config.WithDefault;
+
+/** With {@code live=safe}, a number is held if one round of a loop could see two values of it. */
+class HeldLoopsTest {
+    private static final int ROWS = 100;
+
+    @RegisterExtension
+    static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest().withEmptyApplication()
+            .overrideConfigKey("quarkus.raft-config.live", "safe");
+
+    @Inject
+    ConfigStore store;
+    @Inject
+    ReloadScheduler updates;
+    @Inject
+    UsageReporter usage;
+    @Inject
+    Exporter exporter;
+
+    @Test
+    void aLoopLosesNoRowsWhenItsPageSizeChanges() {
+        int rows = exporter.export(() -> {
+            store.put("loop.size", "50");
+            updates.catchUp().join();
+        });
+
+        assertThat(rows).isEqualTo(ROWS);
+        assertThat(usage.outdatedValueFinder().find("loop.size"::equals).get("loop.size"))
+                .containsExactly("a loop in " + Exporter.class.getName() + "#export()");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "loop.size", "loop.group.size", "loop.by-default-method", "loop.in-helper", "loop.in-lambda",
+            "loop.optional", "of-field", "of-parameter", "loop.of-bean", "called-by-replaced" })
+    void aNumberThatARoundReadsTwiceIsHeld(String name) {
+        assertThat(usage.usageAnalyzer().effect(name)).isEqualTo(ChangeEffect.RESTART);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "loop.enabled", "loop.level", "loop.label", "loop.once", "loop.in-branches", "loop.in-two-loops",
+            "loop.logged", "loop.group.copied", "loop.in-replaced", "loop.in-scoped", "loop.in-live-value", "own-field",
+            "other-field", "other-parameter" })
+    void otherValuesStayLive(String name) {
+        assertThat(usage.usageAnalyzer().effect(name)).isEqualTo(ChangeEffect.LIVE);
+    }
+
+    @ConfigMapping(prefix = "loop")
+    interface Loop {
+        /** Of a page. */
+        @WithDefault("20")
+        int size();
+
+        /** A kill switch. */
+        @WithDefault("true")
+        boolean enabled();
+
+        /** Only a switch depends on it. */
+        @WithDefault("1")
+        int level();
+
+        /** Not a number. */
+        @WithDefault("a")
+        String label();
+
+        /** Read once in a round. */
+        @WithDefault("1")
+        int once();
+
+        /** Read in either branch. */
+        @WithDefault("1")
+        int inBranches();
+
+        /** Read by two loops. */
+        @WithDefault("1")
+        int inTwoLoops();
+
+        /** One of two reads is for the log. */
+        @WithDefault("1")
+        int logged();
+
+        /** A default method reads it. */
+        @WithDefault("1")
+        long byDefaultMethod();
+
+        /** A private method reads it. */
+        @WithDefault("1")
+        int inHelper();
+
+        /** A lambda reads it. */
+        @WithDefault("1")
+        int inLambda();
+
+        /** It may be missing. */
+        @WithDefault("1")
+        Optional<Integer> optional();
+
+        /** A live bean returns it. */
+        @WithDefault("1")
+        int ofBean();
+
+        /** A live bean has the loop. */
+        @WithDefault("1")
+        int inReplaced();
+
+        /** A bean with the annotation has the loop. */
+        @WithDefault("1")
+        int inScoped();
+
+        /** Read through a live value. */
+        @WithDefault("1")
+        int inLiveValue();
+
+        /** More numbers. */
+        Group group();
+
+        default long twice() {
+            return enabled() ? 2 * byDefaultMethod() : 1;
+        }
+
+        default boolean isOn() {
+            return level() > 0;
+        }
+
+        interface Group {
+            /** Each read asks the mapping for the group. */
+            @WithDefault("1")
+            int size();
+
+            /** Read from one instance of the group. */
+            @WithDefault("1")
+            int copied();
+        }
+    }
+
+    @Singleton
+    static class Exporter {
+        int rows;
+
+        @Inject
+        Loop loop;
+        @Inject
+        LiveValue<Loop> live;
+        @Inject
+        Settings settings;
+
+        int export(Runnable afterPage) {
+            int at = 0;
+            int page;
+            do {
+                page = Math.min(loop.size(), ROWS - at);
+                rows += page;
+                afterPage.run();
+                at += loop.size();
+            } while (page == loop.size());
+            return rows;
+        }
+
+        void readTwice() {
+            while (rows < ROWS) {
+                rows += loop.group().size() * loop.group().size();
+                rows += (int) (loop.twice() * loop.twice());
+                rows += loop.inHelper();
+                addPage();
+                List.of(1).forEach(it -> rows += loop.inLambda());
+                rows += loop.inLambda();
+                rows += loop.optional().orElse(1) * loop.optional().orElse(1);
+                rows += settings.ofField() * settings.ofField();
+                rows += settings.ofParameter() * settings.ofParameter();
+                rows += settings.ofMapping() * settings.ofMapping();
+            }
+        }
+
+        private void addPage() {
+            rows += loop.inHelper();
+        }
+
+        void readHarmlessly() {
+            Loop.Group group = loop.group();
+            while (loop.enabled() && loop.isOn()) {
+                rows += loop.enabled() && loop.isOn() ? loop.once() : 0;
+                rows += loop.label().length() * loop.label().indexOf('a');
+                rows += rows > 1 ? loop.inBranches() : -loop.inBranches();
+                Logger.getLogger(Exporter.class).debugf("Adding %s", loop.logged());
+                rows += loop.logged() + loop.inTwoLoops();
+                rows += group.copied() * group.copied();
+                rows += live.get().inLiveValue() * live.get().inLiveValue();
+            }
+            while (rows < ROWS) {
+                rows += loop.inTwoLoops();
+            }
+        }
+    }
+
+    @ApplicationScoped
+    static class Settings {
+        final int derived;
+        final int other;
+
+        @ConfigProperty(name = "of-field", defaultValue = "1")
+        int field;
+        @ConfigProperty(name = "other-field", defaultValue = "1")
+        int otherField;
+        @ConfigProperty(name = "called-by-replaced", defaultValue = "1")
+        int called;
+        @Inject
+        Loop loop;
+
+        Settings(@ConfigProperty(name = "of-parameter", defaultValue = "1") int parameter,
+                @ConfigProperty(name = "other-parameter", defaultValue = "1") int other) {
+            this.derived = Math.max(1, parameter);
+            this.other = other;
+        }
+
+        int ofField() {
+            return field;
+        }
+
+        int ofParameter() {
+            return derived;
+        }
+
+        int ofMapping() {
+            return loop.ofBean();
+        }
+
+        int called() {
+            return called;
+        }
+    }
+
+    /** A call stays in one instance, but the other bean may be replaced meanwhile. */
+    @Unremovable
+    @ApplicationScoped
+    static class Replaced {
+        @ConfigProperty(name = "own-field", defaultValue = "1")
+        int own;
+        @Inject
+        Loop loop;
+        @Inject
+        Settings settings;
+
+        int sum() {
+            int sum = 0;
+            while (sum < ROWS) {
+                sum += own * own + loop.inReplaced() * loop.inReplaced() + settings.called() * settings.called();
+            }
+            return sum;
+        }
+    }
+
+    @Unremovable
+    @ConfigScoped
+    static class Scoped {
+        @Inject
+        Loop loop;
+
+        int sum() {
+            int sum = 0;
+            while (sum < ROWS) {
+                sum += loop.inScoped() * loop.inScoped();
+            }
+            return sum;
+        }
+    }
+}
