@@ -29,25 +29,34 @@ record Change(String name, String values, Kind kind, String place) {
         SHARED_LATE,
         /** It is live until a bean that is created late copies it, in a way that the build does not see. */
         COPIED_LATE,
+        /** Only {@code safe} holds it, because a loop must not see two values. */
+        LOOPED,
+        /** One reader is live, and not even a restart brings the stored value to another one. */
+        PARTLY_IGNORED,
         /** Not even a restart brings the stored value. */
         IGNORED;
 
         boolean isKept(boolean isSafe, boolean lateBeansExist) {
             return switch (this) {
-                case LIVE, LISTED, IGNORED -> false;
+                case LIVE, LISTED, PARTLY_IGNORED, IGNORED -> false;
+                case LOOPED -> isSafe;
                 case KEPT, SHARED -> true;
                 case KEPT_LATE, SHARED_LATE -> isSafe || lateBeansExist;
                 case COPIED_LATE -> lateBeansExist;
             };
         }
 
+        boolean isIgnored() {
+            return this == PARTLY_IGNORED || this == IGNORED;
+        }
+
         String effect(boolean isSafe, boolean lateBeansExist) {
             return switch (this) {
-                case LIVE -> "live";
+                case LIVE, PARTLY_IGNORED -> "live";
                 // The bean that lists the names may also use the ignored one.
                 case LISTED, IGNORED -> "unknown";
                 case KEPT, KEPT_LATE -> "restart";
-                case SHARED, SHARED_LATE, COPIED_LATE -> isSafe && isKept(isSafe, lateBeansExist) ? "restart" : "live";
+                case SHARED, SHARED_LATE, COPIED_LATE, LOOPED -> isSafe && isKept(isSafe, lateBeansExist) ? "restart" : "live";
             };
         }
     }
@@ -86,11 +95,39 @@ record Change(String name, String values, Kind kind, String place) {
                 new Change("maps.style", "text#", Kind.COPIED_LATE, "Atlas"),
                 new Change("legend.title", "text#", Kind.COPIED_LATE, "Atlas"),
                 new Change("compass.north", "text#", Kind.COPIED_LATE, "Atlas"),
+                // Groups
+                live("partner.api.url", "text#"),
+                shared("partner.api.user", "text#", "Producers#login()"),
+                shared("partner.host", "text#", "Producers#address()"),
+                live("partner.motto", "text#"),
+                shared("partner.db.schema", "text#", "Producers#database()"),
+                live("partner.dry-run", "true"),
+                shared("sizes.threads", "#", "Workers#start()"),
+                live("banner.text", "text#"),
+                live("announcer.text", "text#"),
+                // Lookalikes
+                live("visits.page", "text#"),
+                live("calls.target", "text#"),
+                kept("queue.length", "#", "Queue#length"),
+                live("tested.text", "text#"),
+                kept("thermometer.unit", "text#", "Thermometer#unit"),
+                live("factory.name", "text#"),
+                live("parser.prefix", "text#"),
+                kept("remembering.size", "#", "Remembering#size"),
+                // Loops
+                new Change("paging.size", "#", Kind.LOOPED, "Loops#pages()"),
+                live("paging.step", "#"),
+                live("paging.paused", "true"),
                 // Caches
                 live("rates.expiry", "#h"),
                 kept("prices.currency", "text#", "Prices"),
                 shared("tax.percent", "#", "Totals"),
                 shared("shipping.cents", "#", "Totals"),
+                shared("margin.percent", "#", "Margin#percent"),
+                live("footer.text", "text#"),
+                shared("rebate.percent", "#", "Rebate#percent()"),
+                // EarlyBeans
+                new Change("scoped.seal", "text#", Kind.PARTLY_IGNORED, "EarlyBeans$Seal"),
                 // ScopedBeans
                 live("scoped.poller", "text#"),
                 new Change("scoped.features.new", "text#", Kind.LISTED, ""),

@@ -154,7 +154,7 @@ class TwinsIT {
         // After a removal, a place may have the right value again.
         if (value != null) {
             checkPlaces(description, response.path("keptBy"), kind.isKept(isSafe, round > 1) ? change.place() : null);
-            checkPlaces(description, response.path("ignoredBy"), kind == Change.Kind.IGNORED ? change.place() : null);
+            checkPlaces(description, response.path("ignoredBy"), kind.isIgnored() ? change.place() : null);
         }
     }
 

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.it.twins;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
@@ -29,6 +30,10 @@ class Caches implements Shapes {
 
     @Inject
     Totals totals;
+    @Inject
+    Quotes quotes;
+    @Inject
+    Offers offers;
 
     @CacheName("rates")
     @Inject
@@ -44,6 +49,9 @@ class Caches implements Shapes {
         report.add("prices.currency", () -> prices.price("tea"));
         report.add("tax.percent", () -> totals.tax("tea"));
         report.add("shipping.cents", () -> totals.shipping("tea"));
+        report.add("margin.percent", () -> quotes.quote("tea").await().indefinitely());
+        report.add("footer.text", quotes::get);
+        report.add("rebate.percent", () -> offers.offer().await().indefinitely());
         report.add("rates.expiry", () -> {
             putAndOutlastExpiry(rates);
             return isPresent(rates);
@@ -120,6 +128,70 @@ class Caches implements Shapes {
         @CacheResult(cacheName = "shared")
         String shared(String article) {
             return article;
+        }
+    }
+
+    @ApplicationScoped
+    static class Margin {
+        @ConfigProperty(name = "margin.percent")
+        int percent;
+
+        int percent() {
+            return percent;
+        }
+    }
+
+    @ApplicationScoped
+    static class Footer {
+        @ConfigProperty(name = "footer.text")
+        String text;
+
+        String text() {
+            return text;
+        }
+    }
+
+    /** Its cached method calls one of two beans, after it has returned. */
+    @ApplicationScoped
+    static class Quotes implements Supplier<String> {
+        private final Margin margin;
+        private final Footer footer;
+
+        Quotes(Margin margin, Footer footer) {
+            this.margin = margin;
+            this.footer = footer;
+        }
+
+        @CacheResult(cacheName = "quotes")
+        Uni<String> quote(String article) {
+            return Uni.createFrom().item(() -> article + " plus " + margin.percent());
+        }
+
+        @Override
+        public String get() {
+            return footer.text();
+        }
+    }
+
+    @ConfigMapping(prefix = "rebate")
+    interface Rebate {
+        int percent();
+    }
+
+    /** Its cached method reads nothing itself, but lets a library call the bean. */
+    @ApplicationScoped
+    static class Offers implements Supplier<String> {
+        @Inject
+        Rebate rebate;
+
+        @CacheResult(cacheName = "offers")
+        Uni<String> offer() {
+            return Uni.createFrom().item(this);
+        }
+
+        @Override
+        public String get() {
+            return "minus " + rebate.percent();
         }
     }
 }
