@@ -47,7 +47,8 @@ record StandaloneFile(long revision, List<String> lines, List<String> secrets, L
         Json build = onlyBuild(context, running, application);
         List<String> readByNone = running.texts("unread");
         // Otherwise the reader may be another application. An earlier version has no such list.
-        boolean knowsOthers = running.list("applications").size() == 1 && context.application == null && running.has("unread") && readByNone.size() < UNREAD_MAX;
+        boolean knowsOthers = running.list("applications").size() == 1 && context.application == null && running.has("unread")
+                && readByNone.size() < UNREAD_MAX;
         requireNoPlans(context, build);
         Json effective = context.readPages(
                 Request.get("applications", application, "effective").with("build", build.text("id")).withoutTimeout(),

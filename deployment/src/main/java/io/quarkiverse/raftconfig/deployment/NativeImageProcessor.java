@@ -35,12 +35,12 @@ public final class NativeImageProcessor {
                 .flatMap(it -> Stream.concat(classes(it.type()), Stream.ofNullable(it.converter())))).build();
     }
 
-    /** A check gives the validator the member that has the constraints, and for a method an empty instance. */
+    /** A check gives the validator the member that has the constraints. */
     @BuildStep(onlyIf = RaftConfigEnabled.class)
     ReflectiveClassBuildItem constraints(SchemaBuildItem schema) {
         return withMethods(
                 schema.declarations.stream().filter(it -> !it.constraints().isEmpty()).map(PropertyDeclaration::declaredIn))
-                .fields().unsafeAllocated(true).build();
+                .fields().build();
     }
 
     /** Checks and live values build mappings again. The validator skips a method that is not registered. */

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.deployment.schema;
 
-import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -43,9 +42,9 @@ final class ConstraintTexts {
         return field == null ? List.of() : texts(field.annotations());
     }
 
-    /** Bean Validation ignores static methods. */
+    /** Only those of a constructor can be checked without an instance. */
     List<String> ofParameter(MethodParameterInfo parameter) {
-        return Modifier.isStatic(parameter.method().flags()) ? List.of() : texts(parameter.annotations());
+        return parameter.method().isConstructor() ? texts(parameter.annotations()) : List.of();
     }
 
     /** The constraints of a method without parameters, also if a supertype declares it. */

@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.runtime.schema;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
@@ -22,7 +21,6 @@ import jakarta.validation.ElementKind;
 import jakarta.validation.Path;
 import jakarta.validation.ValidationException;
 import jakarta.validation.Validator;
-import jakarta.validation.executable.ExecutableValidator;
 import jakarta.validation.metadata.ConstraintDescriptor;
 
 import org.eclipse.microprofile.config.inject.ConfigProperty;
@@ -69,19 +67,22 @@ record ConstraintChecker(Validator validator, ClassLoader application) {
         return wrapped.own(validator.validateValue(field.getDeclaringClass(), field.getName(), wrapped.value));
     }
 
-    /** The validator checks all parameters at once. The others are null here, and their violations don't count. */
+    /**
+     * The validator checks all parameters at once. The others are null here, and their violations don't count. For those of a
+     * method it would need an instance of the bean.
+     */
     private Stream<ConstraintViolation<?>> ofParameter(Class<?> type, PropertyDeclaration declaration, Object value)
             throws ReflectiveOperationException {
+        if (!declaration.member().startsWith("<init>(")) {
+            return Stream.empty();
+        }
         Parameter parameter = parameter(type, declaration);
-        Executable executable = parameter.getDeclaringExecutable();
-        int index = List.of(executable.getParameters()).indexOf(parameter);
+        Constructor<?> constructor = (Constructor<?>) parameter.getDeclaringExecutable();
+        int index = List.of(constructor.getParameters()).indexOf(parameter);
         Wrapped wrapped = wrapped(parameter.getParameterizedType(), declaration.type(), value);
-        Object[] arguments = new Object[executable.getParameterCount()];
+        Object[] arguments = new Object[constructor.getParameterCount()];
         arguments[index] = wrapped.value;
-        ExecutableValidator executables = validator.forExecutables();
-        return wrapped.own(executable instanceof Method method
-                ? executables.validateParameters(uninitialized(type), method, arguments)
-                : executables.validateConstructorParameters((Constructor<?>) executable, arguments))
+        return wrapped.own(validator.forExecutables().validateConstructorParameters(constructor, arguments))
                 .filter(it -> StreamSupport.stream(it.getPropertyPath().spliterator(), false)
                         .anyMatch(node -> node.getKind() == ElementKind.PARAMETER
                                 && node.as(Path.ParameterNode.class).getParameterIndex() == index));
@@ -89,21 +90,11 @@ record ConstraintChecker(Validator validator, ClassLoader application) {
 
     /** A class file need not have the names of parameters, so the name of the property identifies it. */
     private static Parameter parameter(Class<?> type, PropertyDeclaration declaration) throws NoSuchMethodException {
-        String executable = declaration.member().substring(0, declaration.member().indexOf('('));
-        Stream<Executable> candidates = executable.equals("<init>") ? Stream.of(type.getDeclaredConstructors())
-                : Stream.<Executable> of(type.getDeclaredMethods()).filter(it -> it.getName().equals(executable));
-        return candidates.flatMap(it -> Stream.of(it.getParameters()))
+        return Stream.of(type.getDeclaredConstructors()).flatMap(it -> Stream.of(it.getParameters()))
                 .filter(it -> it.isAnnotationPresent(ConfigProperty.class))
-                .filter(it -> it.isNamePresent() ? declaration.member().equals(executable + "(" + it.getName() + ")")
+                .filter(it -> it.isNamePresent() ? declaration.member().equals("<init>(" + it.getName() + ")")
                         : it.getAnnotation(ConfigProperty.class).name().equals(Schema.withoutWildcards(declaration.name())))
                 .findFirst().orElseThrow(() -> new NoSuchMethodException(declaration.declaredBy()));
-    }
-
-    /** The validator asks for an instance, and uses only its class. A check must not run the constructor of a bean. */
-    private static Object uninitialized(Class<?> bean) throws ReflectiveOperationException {
-        Field unsafe = Class.forName("sun.misc.Unsafe").getDeclaredField("theUnsafe");
-        unsafe.setAccessible(true);
-        return unsafe.getType().getMethod("allocateInstance", Class.class).invoke(unsafe.get(null), bean);
     }
 
     /** A mapping without values: the validator needs only its class. */

@@ -52,7 +52,7 @@ class ParameterConstraintsTest {
     @ParameterizedTest
     @CsvSource({ "toll, Toll#<init>(percent)", "toll.optional, Toll#<init>(optional)", "toll.live, Toll#<init>(live)",
             "toll.list, Toll#<init>(list)", "toll.list[0], Toll#<init>(list)", "fee, Fee#<init>(value)",
-            "fee.later, Fee#initialize(value)", "tax, Taxes#tax(percent)" })
+            "fee.later, Fee#initialize(value)" })
     void aValueThatBreaksAConstraintIsRejected(String name, String place) {
         dryRun(name, "150").statusCode(422).body("violations[0].code", equalTo("constraint-violated"))
                 .body("violations[0].arguments.declaredBy", endsWith(place));
@@ -60,7 +60,7 @@ class ParameterConstraintsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "toll.supplied", "toll.free", "fee.capped" })
+    @ValueSource(strings = { "toll.supplied", "toll.free", "fee.capped", "tax" })
     void otherConstraintsDoNotApply(String name) {
         dryRun(name, "150").statusCode(200);
     }
