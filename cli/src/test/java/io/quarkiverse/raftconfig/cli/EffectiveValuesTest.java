@@ -67,7 +67,7 @@ class EffectiveValuesTest {
         assertThat(list("own")).containsExactly("own 6 a shared value (Filter ignores the stored value)");
 
         store.answer(json("{'name':'file','value':'5','revision':7,'effect':'unused','ignoredBy':['Early#file']}"));
-        assertThat(user.run("set", "file", "5").success()).contains("(ignored by Early#file, which is created before");
+        assertThat(user.run("set", "file", "5").success()).contains("(ignored by Early#file: that code runs before");
     }
 
     @Test

@@ -60,7 +60,7 @@ public final class ChangeLines {
         }
         if (isIgnored) {
             notes.add("ignored by " + String.join(" and ", change.texts("ignoredBy"))
-                    + ", which is created before the store is read");
+                    + ": that code runs before the store is read");
         }
         List<String> users = change.list("usedBy").stream().map(it -> it.text("application")).distinct().toList();
         if (users.size() > 1) {

@@ -63,7 +63,7 @@ public final class RestartAdvice {
                 : String.join(", ", places.subList(0, Math.min(PLACES_MAX, places.size())))
                         + (places.size() > PLACES_MAX ? " and others" : "") + (places.size() == 1 ? " keeps" : " keep");
         return "In " + (application.isEmpty() ? "the application" : application) + ", " + who + " the old value. "
-                + remedy(usages, schema);
+                + remedy(usages, schema, places);
     }
 
     /** A bean that was not created yet has no old value, so only its declaration names it. */
@@ -74,13 +74,15 @@ public final class RestartAdvice {
                         .map(it -> it.text("declaredBy"));
     }
 
-    private static String remedy(List<Json> usages, Json schema) {
+    private static String remedy(List<Json> usages, Json schema, List<String> places) {
         if (usages.stream().allMatch(it -> it.text("name").startsWith("quarkus."))) {
             return "Quarkus reads such a setting only at the start.";
         } else if (schema.has("live") && schema.list("live").isEmpty()) {
             return "It was built without quarkus.raft-config.live. To avoid restarts, set that to safe in its "
                     + "application.properties, and build it again.";
+        } else if (places.stream().anyMatch(it -> it.startsWith("a loop in "))) {
+            return "To avoid restarts, read the value once, before the loop.";
         }
-        return "To avoid restarts, make the bean @ConfigScoped, or inject a LiveValue.";
+        return "To avoid restarts, make the bean @ConfigScoped, or inject a LiveValue. Do the same in code that copies the value.";
     }
 }

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.deployment.beans;
 
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -9,11 +10,13 @@ import java.util.stream.Stream;
 import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.AnnotationValue;
 import org.jboss.jandex.ClassInfo;
+import org.jboss.jandex.ClassType;
 import org.jboss.jandex.DotName;
 import org.jboss.jandex.FieldInfo;
 import org.jboss.jandex.IndexView;
 import org.jboss.jandex.MethodInfo;
 import org.jboss.jandex.MethodParameterInfo;
+import org.jboss.jandex.PrimitiveType;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -49,10 +52,17 @@ record AsynchronousCaches(ApplicationCode code) {
                         && it.owner.equals(type))
                 .toList();
         boolean mayUseAll = !DotNames.OBJECT.equals(bean.getImplClazz().superName())
+                // The caller may pass a bean, or a lambda that uses one.
+                || cached.stream().flatMap(it -> it.parameterTypes().stream()).anyMatch(it -> !isValue(it))
                 || reached.stream().anyMatch(it -> it.owner.equals(type) && mayBeCalledBack(it))
-                || read.stream().anyMatch(it -> !injected.contains(it.name) && mayReferToBean(Type.getType(it.desc)));
+                || read.stream().anyMatch(it -> !injected.contains(it.name) && mayLeadToBean(bean.getImplClazz(), it));
         return points.stream().filter(point -> mayUseAll
                 || fieldOf(point).map(name -> read.stream().anyMatch(it -> it.name.equals(name))).orElse(true));
+    }
+
+    private static boolean isValue(org.jboss.jandex.Type type) {
+        return type instanceof PrimitiveType || KnownSafeTypes.VALUE.has(type.name())
+                || (type instanceof ClassType && KnownSafeTypes.CONVERTED.has(type.name()));
     }
 
     private static boolean cachesLater(MethodInfo method) {
@@ -69,8 +79,12 @@ record AsynchronousCaches(ApplicationCode code) {
                 : !use.isReceiver() && !(use.user() instanceof InvokeDynamicInsnNode));
     }
 
-    private static boolean mayReferToBean(Type field) {
-        return field.getSort() >= Type.ARRAY && !KnownSafeTypes.VALUE.has(field.getClassName());
+    /** Whether the field may refer to a bean, or get the result of one from another method. */
+    private static boolean mayLeadToBean(ClassInfo owner, FieldInsnNode read) {
+        FieldInfo field = owner.field(read.name);
+        Type type = Type.getType(read.desc);
+        return field == null || !Modifier.isFinal(field.flags())
+                || (type.getSort() >= Type.ARRAY && !KnownSafeTypes.VALUE.has(type.getClassName()));
     }
 
     /** The creation counts too, because it may pass one injected bean to another. */

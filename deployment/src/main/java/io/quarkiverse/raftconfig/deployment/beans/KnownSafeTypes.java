@@ -34,7 +34,7 @@ enum KnownSafeTypes {
     CHANGING("now", "instant", "millis", "random", "generate"),
 
     /** The methods of values and collections that only read or format them. */
-    SHOWING("valueOf|[a-z]+Value|format(ted)?|join|to[A-Z][A-Za-z]*|is[A-Z][A-Za-z]*|get|orElse|size|equals"),
+    SHOWING("valueOf|[a-z]+Value|format(ted)?|join|to(?!Array)[A-Z][A-Za-z]*|is[A-Z][A-Za-z]*|orElse|size|equals"),
     /** The methods that write to the log, with their classes. */
     LOGGING("((java.util.logging|org.jboss.logging|org.slf4j|org.apache.logging.log4j).Logger|io.quarkus.logging.Log)"
             + ".((trace|debug|info|warn|error|fatal|log)[fv]?|warning|severe|fine)"),

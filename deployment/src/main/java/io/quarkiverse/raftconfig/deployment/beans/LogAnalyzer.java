@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.jboss.jandex.ClassInfo;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
@@ -35,7 +36,8 @@ final class LogAnalyzer {
     /** Whether {@code read} has no effect, and its result only decides what is logged. */
     boolean isOnlyLogged(MethodFlow method, AbstractInsnNode read) {
         return MethodFlow.closure(Stream.of(read), it -> affectedBy(method, it)).stream().allMatch(
-                it -> isHarmless(method, it) && (it.getOpcode() < Opcodes.IRETURN || it.getOpcode() > Opcodes.ARETURN));
+                it -> isHarmless(method, it) && !method.isInTry(it)
+                        && (it.getOpcode() < Opcodes.IRETURN || it.getOpcode() > Opcodes.ARETURN));
     }
 
     private static Stream<AbstractInsnNode> affectedBy(MethodFlow method, AbstractInsnNode instruction) {
@@ -57,6 +59,9 @@ final class LogAnalyzer {
         if (buildsText(instruction)) {
             return method.originsOf(instruction, 0).stream().allMatch(it -> it.getOpcode() == Opcodes.NEW || buildsText(it));
         } else if (instruction instanceof MethodInsnNode call) {
+            if (call.owner.equals("java/util/Formatter") || createsBean(method, call)) {
+                return false;
+            }
             return isHarmless(call.owner, call.name, call.desc) || (ValueOrigins.isCollection(call.owner)
                     && call.name.matches("ifPresent|forEach") && method.originsOf(call, 1).stream()
                             .allMatch(it -> it instanceof InvokeDynamicInsnNode && isHarmless(method, it)));
@@ -72,14 +77,24 @@ final class LogAnalyzer {
         };
     }
 
+    /** An empty method of another bean is the usual way to have it created at the start. */
+    private boolean createsBean(MethodFlow caller, MethodInsnNode call) {
+        return call.getOpcode() != Opcodes.INVOKESTATIC && call.desc.endsWith(")V") && !call.owner.equals(caller.owner)
+                && code.type(call.owner) != null;
+    }
+
     private boolean isHarmless(String owner, String name, String descriptor) {
         if (KnownSafeTypes.LOGGING.has(owner + "." + name)
                 || ((KnownSafeTypes.VALUE.has(owner) || ValueOrigins.isCollection(owner))
                         && KnownSafeTypes.SHOWING.has(name))) {
-            return true;
+            // Parsing may fail the start.
+            return !(name.equals("valueOf") && descriptor.contains("Ljava/lang/String;)"));
         }
+        ClassInfo type = code.type(owner);
+        boolean isOfMapping = JandexTypes.isOfMapping(type, code.index);
         List<MethodFlow> targets = code.targetsOf(owner, name, descriptor);
-        return (!targets.isEmpty() || JandexTypes.isOfMapping(code.type(owner), code.index))
+        // A lambda or a generated class may implement an interface, and the index has neither.
+        return (isOfMapping || (type != null && !type.isInterface() && !targets.isEmpty()))
                 && targets.stream().allMatch(this::onlyLogs);
     }
 }

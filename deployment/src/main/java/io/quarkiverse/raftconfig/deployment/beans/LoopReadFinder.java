@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ import io.quarkus.arc.processor.BeanInfo;
  * Finds the numbers that one round of a loop reads at several places, from a live mapping or through the proxy of a live bean.
  * A change between two such reads gives the loop a result that it has with neither value: a loop over pages skips rows.
  * <p>
- * Booleans don't count, because a loop must see its kill switch. A call counts as one place. It is followed into the loop's own
+ * Booleans don't count, because a loop must see its kill switch. A call is followed into the loop's own
  * class, and into methods that return a number; other calls are separate pieces of work.
  */
 final class LoopReadFinder {
@@ -92,11 +93,23 @@ final class LoopReadFinder {
     private Set<String> readTwice(MethodFlow method) {
         boolean isSteady = isReplaced(method.owner)
                 || (!method.isStatic() && JandexTypes.isOfMapping(code.type(method.owner), code.index));
+        Set<String> twice = new TreeSet<>(readTwice(method, isSteady, method::laterInRound));
+        // The body of the loop may be another method of its class.
+        Stream<Step> inLoop = steps(method, isSteady).filter(it -> it.instruction instanceof MethodInsnNode call
+                && call.owner.equals(method.owner) && !method.laterInRound(call).isEmpty());
+        MethodFlow.closure(inLoop, this::follow).stream().map(Step::method).distinct()
+                .filter(it -> it != method && it.owner.equals(method.owner))
+                .forEach(body -> twice.addAll(readTwice(body, isSteady, body::later)));
+        return twice;
+    }
+
+    private Set<String> readTwice(MethodFlow method, boolean isSteady,
+            Function<AbstractInsnNode, Set<AbstractInsnNode>> later) {
         Map<AbstractInsnNode, Set<String>> reads = new HashMap<>();
         steps(method, isSteady).forEach(it -> reads.put(it.instruction, readBy(Stream.of(it))));
         reads.entrySet().removeIf(it -> it.getValue().isEmpty() || log.isOnlyLogged(method, it.getKey()));
         Set<String> twice = new TreeSet<>();
-        reads.forEach((first, names) -> method.laterInRound(first).stream().filter(it -> it != first)
+        reads.forEach((first, names) -> later.apply(first).stream().filter(it -> it != first)
                 .flatMap(it -> reads.getOrDefault(it, Set.of()).stream()).filter(names::contains).forEach(twice::add));
         return twice;
     }

@@ -108,17 +108,32 @@ final class MethodFlow {
         return closure(Stream.of(user), it -> from(byUser, it).map(Use::value));
     }
 
-    /** The instructions that only some of the ways out of {@code branch} lead to, before it runs again. */
+    /** The instructions that only some of the ways out of {@code branch} lead to. In a loop, all that can run later. */
     Stream<AbstractInsnNode> decidedBy(AbstractInsnNode branch) {
-        List<Set<AbstractInsnNode>> ways = next(branch)
-                .map(first -> closure(Stream.of(first), it -> it == branch ? Stream.empty() : next(it))).toList();
-        return ways.stream().flatMap(Set::stream).filter(it -> !ways.stream().allMatch(way -> way.contains(it)));
+        List<Set<AbstractInsnNode>> ways = next(branch).map(first -> closure(Stream.of(first), this::next)).toList();
+        boolean isInLoop = ways.stream().anyMatch(way -> way.contains(branch));
+        return ways.stream().flatMap(Set::stream).filter(it -> isInLoop || !ways.stream().allMatch(way -> way.contains(it)));
     }
 
-    /** The instructions that can run after {@code first} in the same round of a loop. */
+    /** The instructions that can run after {@code first} in the same round of any loop around it. Empty outside loops. */
     Set<AbstractInsnNode> laterInRound(AbstractInsnNode first) {
-        Set<AbstractInsnNode> later = closure(next(first), from -> next(from).filter(to -> indexOf(to) > indexOf(from)));
-        return later.stream().filter(closure(Stream.of(first), this::previous)::contains).collect(Collectors.toSet());
+        Set<AbstractInsnNode> earlier = closure(Stream.of(first), this::previous);
+        return instructions(JumpInsnNode.class).filter(it -> indexOf(it.label) < indexOf(first) && indexOf(first) < indexOf(it))
+                .flatMap(back -> closure(Stream.of(first),
+                        from -> next(from).filter(to -> indexOf(to) > indexOf(back.label) && indexOf(to) <= indexOf(back)))
+                        .stream())
+                .filter(earlier::contains).collect(Collectors.toSet());
+    }
+
+    /** The instructions that can run after {@code first}. */
+    Set<AbstractInsnNode> later(AbstractInsnNode first) {
+        return closure(next(first), this::next);
+    }
+
+    /** Whether this method would catch an exception of {@code instruction}. */
+    boolean isInTry(AbstractInsnNode instruction) {
+        return node.tryCatchBlocks.stream()
+                .anyMatch(it -> indexOf(it.start) < indexOf(instruction) && indexOf(instruction) < indexOf(it.end));
     }
 
     /** Needs no analysis, so it is quick. */

@@ -16,8 +16,7 @@ import io.quarkus.arc.processor.BeanInfo;
 
 /**
  * At run time, the call stack shows which method of a live bean or mapping was called, and by which method. It does not show
- * what
- * the caller does with the result. This finds the callers that can keep less than the called method returns.
+ * what the caller does with the result. This finds the callers that can keep less than the called method returns.
  */
 final class NarrowCallFinder {
     private final ApplicationCode code;

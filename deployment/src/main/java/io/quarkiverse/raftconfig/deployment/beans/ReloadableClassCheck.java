@@ -157,17 +157,21 @@ public final class ReloadableClassCheck {
     @Nullable
     String whyNotReloadable(ClassInfo type) {
         List<ClassInfo> own = ownTypes(type);
+        UnusedSetterFinder calls = new UnusedSetterFinder(new ApplicationCode(index));
         return Stream.of(
                 supertypes(type).filter(it -> excluded.contains(it.name().toString()))
                         .map(it -> "quarkus.raft-config.live-exclude names it"),
                 own.stream().flatMap(it -> callbacks(type, it)), keptResults(type),
                 own.stream().flatMap(this::mutableProperties),
+                own.stream().flatMap(it -> it.methods().stream())
+                        .filter(it -> it.hasDeclaredAnnotation(DotNames.POST_CONSTRUCT) && calls.isCalled(type, it.name()))
+                        .map(it -> "its method " + it.name() + "() is also called after its creation"),
                 own.stream().flatMap(it -> Stream.concat(Stream.ofNullable(it.superName()), it.interfaceNames().stream()))
                         .filter(it -> !KnownSafeTypes.SUPERTYPE.has(it)
                                 && own.stream().map(ClassInfo::name).noneMatch(it::equals))
                         .map(it -> "it is a subtype of " + it + ", which a framework may call only once"))
                 .flatMap(it -> it).findFirst()
-                .orElseGet(() -> analyzer(type).ofClass(own, new UnusedSetterFinder(new ApplicationCode(index)).of(own)));
+                .orElseGet(() -> analyzer(type).ofClass(own, calls.of(own)));
     }
 
     /** A converter can return any object, and each instance of the bean gets a new one. */

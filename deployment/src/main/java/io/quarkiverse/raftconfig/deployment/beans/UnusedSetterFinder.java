@@ -39,6 +39,12 @@ record UnusedSetterFinder(ApplicationCode code) {
                 : setters.stream().filter(setter -> users.stream().noneMatch(it -> calls(it, setter.name(), names))).toList();
     }
 
+    /** Whether code of the application calls a method of {@code bean} with that name. */
+    boolean isCalled(ClassInfo bean, String method) {
+        String type = bean.name().toString('/');
+        return code.withUsers(type).flatMap(code::methodsOf).anyMatch(it -> calls(it, method, code.withSupertypes(type)));
+    }
+
     private static boolean isPlainSetter(MethodInfo method) {
         return method.name().matches("set[A-Z].*") && method.parametersCount() == 1
                 && method.annotations().stream().noneMatch(it -> it.runtimeVisible() && !isOfNullness(it));
@@ -54,10 +60,10 @@ record UnusedSetterFinder(ApplicationCode code) {
                 .anyMatch(it -> it.equals(DotNames.NAMED) || !KnownSafeTypes.ANNOTATION.has(it));
     }
 
-    private static boolean calls(MethodFlow user, String setter, Set<String> owners) {
-        return user.instructions(MethodInsnNode.class).anyMatch(it -> it.name.equals(setter) && owners.contains(it.owner))
+    private static boolean calls(MethodFlow user, String method, Set<String> owners) {
+        return user.instructions(MethodInsnNode.class).anyMatch(it -> it.name.equals(method) && owners.contains(it.owner))
                 || user.instructions(InvokeDynamicInsnNode.class).flatMap(ApplicationCode::handlesOf)
-                        .anyMatch(it -> it.getName().equals(setter) && owners.contains(it.getOwner()));
+                        .anyMatch(it -> it.getName().equals(method) && owners.contains(it.getOwner()));
     }
 
     /** Whether {@code user} gives the bean or its class to other code, which may call setters by reflection. */

@@ -165,6 +165,7 @@ class ReloadableClassCheckTest {
     @Test
     void aCallbackMayComputeOrLog() {
         assertThat(why(ComputingLater.class, true)).isNull();
+        assertThat(why(ComputingAgain.class, true)).isEqualTo("its method count() is also called after its creation");
         assertThat(why(LoggingTheStart.class, true)).isNull();
         assertThat(why(LoggingTheStop.class, true)).isEqualTo("it observes ShutdownEvent");
     }
@@ -610,6 +611,20 @@ class ReloadableClassCheckTest {
         @PostConstruct
         void compute() {
             timeout = Duration.ofSeconds(seconds);
+        }
+    }
+
+    static class ComputingAgain {
+        private int calls;
+
+        @PostConstruct
+        void count() {
+            calls++;
+        }
+
+        int next() {
+            count();
+            return calls;
         }
     }
 

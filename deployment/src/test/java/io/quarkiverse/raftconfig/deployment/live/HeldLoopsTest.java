@@ -58,7 +58,7 @@ class HeldLoopsTest {
 
     @ParameterizedTest
     @ValueSource(strings = { "loop.size", "loop.group.size", "loop.by-default-method", "loop.in-helper", "loop.in-lambda",
-            "loop.optional", "of-field", "of-parameter", "loop.of-bean", "called-by-replaced" })
+            "loop.optional", "loop.nested", "loop.in-body", "of-field", "of-parameter", "loop.of-bean", "called-by-replaced" })
     void aNumberThatARoundReadsTwiceIsHeld(String name) {
         assertThat(usage.usageAnalyzer().effect(name)).isEqualTo(ChangeEffect.RESTART);
     }
@@ -120,6 +120,14 @@ class HeldLoopsTest {
         /** It may be missing. */
         @WithDefault("1")
         Optional<Integer> optional();
+
+        /** One of two reads is in an inner loop. */
+        @WithDefault("1")
+        int nested();
+
+        /** The loop only calls a method, which has both reads. */
+        @WithDefault("1")
+        int inBody();
 
         /** A live bean returns it. */
         @WithDefault("1")
@@ -191,10 +199,24 @@ class HeldLoopsTest {
                 List.of(1).forEach(it -> rows += loop.inLambda());
                 rows += loop.inLambda();
                 rows += loop.optional().orElse(1) * loop.optional().orElse(1);
+                for (int shard : List.of(1, 2)) {
+                    rows += shard * loop.nested();
+                }
+                rows += loop.nested();
                 rows += settings.ofField() * settings.ofField();
                 rows += settings.ofParameter() * settings.ofParameter();
                 rows += settings.ofMapping() * settings.ofMapping();
             }
+        }
+
+        void readInBody() {
+            while (rows < ROWS) {
+                nextPage();
+            }
+        }
+
+        private void nextPage() {
+            rows += loop.inBody() * loop.inBody();
         }
 
         private void addPage() {

@@ -80,7 +80,9 @@ class HeldReadsTest {
 
     @ParameterizedTest
     @ValueSource(strings = { "start.logged-and-kept", "start.guard", "start.through-variable", "start.returning",
-            "start.throwing", "start.kept-by-lambda", "start.in-array", "start.in-text", "start.api.user",
+            "start.throwing", "start.in-loop", "start.to-interface", "start.caught", "start.parsed", "start.eager",
+            "start.kept-by-lambda",
+            "start.in-array", "start.in-text", "start.api.user",
             "start.api.retry.times",
             "start.renamed.user", "start.by-default.user", "start.stored.url", "start.passed.url", "start.returned.url",
             "start.captured.url", "start.by-reference.url", "start.of-producer", "with-effect", "with-start" })
@@ -141,6 +143,26 @@ class HeldReadsTest {
         /** Fails the start. */
         @WithDefault("1")
         int throwing();
+
+        /** One of two conditions in a loop. */
+        @WithDefault("true")
+        boolean inLoop();
+
+        /** Passed to an interface, of which one implementation does nothing. */
+        @WithDefault("1")
+        int toInterface();
+
+        /** Its exception is caught. */
+        @WithDefault("a")
+        String caught();
+
+        /** Parsed, which may fail the start. */
+        @WithDefault("1")
+        String parsed();
+
+        /** Decides whether a bean is created. */
+        @WithDefault("true")
+        boolean eager();
 
         /** Kept by a lambda. */
         @WithDefault("1")
@@ -259,6 +281,28 @@ class HeldReadsTest {
             kept.add("more");
         }
 
+        void keepInLoop(@Observes StartupEvent event, Start start) {
+            for (int job : List.of(1, 2)) {
+                if (job == 1 || start.inLoop()) {
+                    kept.add(job);
+                }
+            }
+        }
+
+        void keepByOtherWays(@Observes StartupEvent event, Start start, Lazy lazy) {
+            Sink sink = kept::add;
+            sink.accept(start.toInterface());
+            try {
+                LOG.debugf(start.caught(), 1);
+            } catch (IllegalArgumentException e) {
+                kept.add("no format");
+            }
+            LOG.debug(Integer.valueOf(start.parsed()));
+            if (start.eager()) {
+                lazy.touch();
+            }
+        }
+
         void keepOfGroups(@Observes StartupEvent event, Start start, Instance<Product> products) {
             Start.Api api = start.api();
             kept.add(api.user() + api.retry().times() + start.other().user() + start.byDefault().login());
@@ -270,6 +314,22 @@ class HeldReadsTest {
             Supplier<Start.Api> reference = start::byReference;
             kept.add(start.byReference().user() + reference.get().url());
             kept.add(products.get());
+        }
+    }
+
+    @ApplicationScoped
+    static class Lazy {
+        void touch() {
+        }
+    }
+
+    interface Sink {
+        void accept(int value);
+    }
+
+    static class NoSink implements Sink {
+        @Override
+        public void accept(int value) {
         }
     }
 
