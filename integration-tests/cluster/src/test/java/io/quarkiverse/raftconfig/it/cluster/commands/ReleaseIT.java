@@ -216,6 +216,8 @@ class ReleaseIT {
                 shop.report-to=ops
                 """);
         assertThat(run("export stored.yaml --standalone", 2)).contains(".properties");
+        // Otherwise it would wait for a restart in the next test.
+        LAST.stop();
     }
 
     private static String run(String command) {
