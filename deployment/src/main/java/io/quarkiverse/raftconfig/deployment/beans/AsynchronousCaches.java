@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.AnnotationValue;
 import org.jboss.jandex.ClassInfo;
-import org.jboss.jandex.ClassType;
 import org.jboss.jandex.DotName;
 import org.jboss.jandex.FieldInfo;
 import org.jboss.jandex.IndexView;
@@ -52,17 +51,19 @@ record AsynchronousCaches(ApplicationCode code) {
                         && it.owner.equals(type))
                 .toList();
         boolean mayUseAll = !DotNames.OBJECT.equals(bean.getImplClazz().superName())
-                // The caller may pass a bean, or a lambda that uses one.
-                || cached.stream().flatMap(it -> it.parameterTypes().stream()).anyMatch(it -> !isValue(it))
+                || cached.stream().flatMap(it -> it.parameterTypes().stream()).filter(it -> !(it instanceof PrimitiveType))
+                        .anyMatch(it -> mayPassBean(it.name(), points, all))
                 || reached.stream().anyMatch(it -> it.owner.equals(type) && mayBeCalledBack(it))
                 || read.stream().anyMatch(it -> !injected.contains(it.name) && mayLeadToBean(bean.getImplClazz(), it));
         return points.stream().filter(point -> mayUseAll
                 || fieldOf(point).map(name -> read.stream().anyMatch(it -> it.name.equals(name))).orElse(true));
     }
 
-    private static boolean isValue(org.jboss.jandex.Type type) {
-        return type instanceof PrimitiveType || KnownSafeTypes.VALUE.has(type.name())
-                || (type instanceof ClassType && KnownSafeTypes.CONVERTED.has(type.name()));
+    /** Whether another method can pass an injected bean, or a lambda that uses one, as a parameter of this type. */
+    private static boolean mayPassBean(DotName type, List<InjectionPointInfo> points, IndexView all) {
+        ClassInfo info = all.getClassByName(type);
+        return info != null && !KnownSafeTypes.VALUE.has(type) && (info.isInterface() || type.equals(DotNames.OBJECT)
+                || points.stream().anyMatch(it -> it.getRequiredType().name().equals(type)));
     }
 
     private static boolean cachesLater(MethodInfo method) {

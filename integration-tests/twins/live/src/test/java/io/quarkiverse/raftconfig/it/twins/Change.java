@@ -126,6 +126,7 @@ record Change(String name, String values, Kind kind, String place) {
                 shared("margin.percent", "#", "Margin#percent"),
                 live("footer.text", "text#"),
                 shared("rebate.percent", "#", "Rebate#percent()"),
+                shared("coupon.percent", "#", "Coupon#percent()"),
                 // EarlyBeans
                 new Change("scoped.seal", "text#", Kind.PARTLY_IGNORED, "EarlyBeans$Seal"),
                 // ScopedBeans

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.it.twins;
 
+import io.quarkus.cache.CacheKey;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,6 +36,9 @@ class Caches implements Shapes {
     @Inject
     Offers offers;
 
+    @Inject
+    Coupons coupons;
+
     @CacheName("rates")
     @Inject
     Cache rates;
@@ -51,6 +55,7 @@ class Caches implements Shapes {
         report.add("shipping.cents", () -> totals.shipping("tea"));
         report.add("margin.percent", () -> quotes.quote("tea").await().indefinitely());
         report.add("footer.text", quotes::get);
+        report.add("coupon.percent", () -> coupons.coupon().await().indefinitely());
         report.add("rebate.percent", () -> offers.offer().await().indefinitely());
         report.add("rates.expiry", () -> {
             putAndOutlastExpiry(rates);
@@ -176,6 +181,27 @@ class Caches implements Shapes {
     @ConfigMapping(prefix = "rebate")
     interface Rebate {
         int percent();
+    }
+
+    @ConfigMapping(prefix = "coupon")
+    interface Coupon {
+        int percent();
+    }
+
+    /** Its cached method gets the value through a parameter. */
+    @ApplicationScoped
+    static class Coupons {
+        @Inject
+        Coupon coupon;
+
+        Uni<String> coupon() {
+            return load("all", () -> "minus " + coupon.percent());
+        }
+
+        @CacheResult(cacheName = "coupons")
+        Uni<String> load(@CacheKey String article, Supplier<String> loader) {
+            return Uni.createFrom().item(loader);
+        }
     }
 
     /** Its cached method reads nothing itself, but lets a library call the bean. */
