@@ -43,7 +43,8 @@ class ReferencesTest {
     private static final List<String> KNOWN_DIFFERENCES = List.of("io.quarkus.deployment.builditem.ConfigClassBuildItem",
             "io.quarkus.deployment.builditem.ConfigMappingBuildItem",
             "io.quarkus.deployment.builditem.ConfigPropertiesBuildItem",
-            "io.quarkus.arc.deployment.ConfigBuildStep", "io.smallrye.config.validator.BeanValidationConfigValidator.validateProperty");
+            "io.quarkus.arc.deployment.ConfigBuildStep",
+            "io.smallrye.config.validator.BeanValidationConfigValidator.validateProperty");
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages(EXTENSION);
