@@ -99,7 +99,7 @@ class GitPageIT {
         // when it is merged and applied, then the history has its commit
         String commit = run("git checkout -q main && git merge -q --no-ff -m Merge sale && git rev-parse --short HEAD")
                 .success();
-        assertThat(apply().success()).containsPattern("^Revision \\d+: 2 changes, ");
+        assertThat(apply().success()).containsPattern("^Revision \\d+: 2 changes\\.");
         assertThat(values(STAGING)).isEqualTo(Map.of("shop.banner", "Sale", "shop.discount-percent", "15"));
         assertThat(STAGING.get(API + "/revisions/" + revision(STAGING)).json().path("comment").asText())
                 .endsWith("/staging/shop.properties at " + commit.strip() + " (2 properties)");

@@ -144,6 +144,9 @@ class ReleaseIT {
 
     @Test
     void theSecondRunOfAPipelineStillNoticesAnOverride() throws IOException {
+        // Such a run also reports what waits for a restart, as the values of earlier tests may.
+        CLUSTER.replicas().forEach(Replica::stop);
+        CLUSTER.start();
         Files.writeString(HOME.resolve("shop.properties"), "shop.banner=New\n");
         String apply = "apply shop.properties --mode merge --drift overwrite --yes --await-all";
         run(apply);
@@ -216,8 +219,6 @@ class ReleaseIT {
                 shop.report-to=ops
                 """);
         assertThat(run("export stored.yaml --standalone", 2)).contains(".properties");
-        // Otherwise it would wait for a restart in the next test.
-        LAST.stop();
     }
 
     private static String run(String command) {
