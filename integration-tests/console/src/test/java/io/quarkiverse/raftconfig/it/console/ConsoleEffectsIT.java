@@ -104,7 +104,7 @@ class ConsoleEffectsIT {
         alice.select("shipping.rates");
 
         alice.sees("uses 2 entries at 7 de 5");
-        assertThat(alice.line("rates")).containsText("2 entries");
+        assertThat(alice.line("rates").first()).containsText("2 entries");
     }
 
     @Test

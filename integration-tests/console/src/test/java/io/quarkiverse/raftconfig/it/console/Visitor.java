@@ -166,7 +166,8 @@ final class Visitor {
     void select(String name) {
         go("Properties");
         page.getByRole(AriaRole.SEARCHBOX).fill(name);
-        line(name.substring(name.lastIndexOf('.') + 1)).click();
+        // A map is followed by the group of its entries, which has the same name.
+        line(name.substring(name.lastIndexOf('.') + 1)).first().click();
         assertThat(page.getByRole(AriaRole.HEADING, new Page.GetByRoleOptions().setName(name).setExact(true))).isVisible();
     }
 
