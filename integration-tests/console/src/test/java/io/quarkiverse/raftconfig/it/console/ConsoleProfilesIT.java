@@ -125,16 +125,32 @@ class ConsoleProfilesIT {
 
     @Test
     void aFilterAndTheOverviewListTheValuesThatNoBuildReads() {
-        CONSOLE.nodes().put("bob", "shop.former-slogan", "Hello");
+        // Other tests leave such values too, and the page has only the first lines of the tree.
+        CONSOLE.nodes().put("bob", "about.motto", "Hello");
         CONSOLE.nodes().put("bob", "shop.banner", "Sale");
         Visitor alice = CONSOLE.visitor("alice");
 
         alice.button("not read").click();
 
-        assertThat(alice.line("former-slogan")).containsText("not read");
+        assertThat(alice.line("motto")).containsText("not read");
+        alice.page().getByRole(AriaRole.SEARCHBOX).fill("banner");
+        assertThat(alice.line("motto")).hasCount(0);
         assertThat(alice.line("banner")).hasCount(0);
         alice.open("#/overview");
-        assertThat(alice.page().locator(".note.unread")).containsText("shop.former-slogan");
+        assertThat(alice.page().locator(".note.unread")).containsText("about.motto");
+    }
+
+    @Test
+    void onlyTheStoredValueIsInUseWhileAnotherOneIsTyped() {
+        CONSOLE.nodes().put("bob", "shop.banner", "Sale");
+        Visitor alice = CONSOLE.visitor("alice");
+        alice.select("shop.banner");
+        alice.sees("uses this value");
+
+        alice.value().fill("Not saved");
+
+        alice.sees("uses the stored value");
+        alice.doesNotSee("uses this value");
     }
 
     private static Locator applied(Visitor visitor) {

@@ -144,13 +144,12 @@ class ConsolePropertiesIT {
         Visitor alice = CONSOLE.visitor("alice");
         alice.select("draft.of-alice");
         assertThat(alice.line("of-alice")).containsText("bob, just now");
-        alice.sees("uses this value");
+        alice.sees("does not read the stored value");
 
         // when a user types another one, then the line does not say that it is his, nor the page that it is used
         alice.page().waitForResponse("**/transactions?*", () -> alice.value().fill("new"));
         assertThat(alice.line("of-alice")).containsText("new");
         assertThat(alice.line("of-alice")).not().containsText("bob");
-        alice.sees("uses the stored value");
         alice.doesNotSee("uses this value");
 
         // and only a new name may be a wrong one
@@ -177,7 +176,7 @@ class ConsolePropertiesIT {
         Visitor alice = CONSOLE.visitor("alice");
         alice.page().getByRole(AriaRole.SEARCHBOX).fill("log level");
         assertThat(alice.line("level").first()).containsText("INFO");
-        assertThat(alice.line("level").last()).containsText("INFO from quarkus.log.level");
+        assertThat(alice.line("INFO from quarkus.log.level").first()).containsText("level");
         alice.page().getByRole(AriaRole.SEARCHBOX).fill("");
         alice.button("New property").click();
         alice.page().getByText("quarkus.log.category.\"io.quarkiverse.raftconfig.it.console\".level").click();
