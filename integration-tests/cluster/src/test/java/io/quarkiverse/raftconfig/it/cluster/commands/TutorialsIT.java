@@ -163,8 +163,9 @@ class TutorialsIT {
 
             // and its test passes, and its package has no MapDB
             terminal.run("sed -i.old s/USD/EUR/ src/main/java/shop/PriceResource.java").success();
+            // On another Quarkus, NewProject itself causes a warning about the platform.
             assertThat(terminal.run("./mvnw package").success()).contains("Tests run: 1, Failures: 0")
-                    .doesNotContain("[WARNING] [io.quarkus");
+                    .doesNotContainPattern("\\[WARNING] \\[io.quarkus" + (hasDevUi ? "" : "(?!.*platform BOM imports)"));
             assertThat(project.resolve("target/quarkus-app/lib/main"))
                     .isDirectoryNotContaining("regex:.*(mapdb|eclipse-collections|kotlin|guava|lz4)[^/]*");
 
