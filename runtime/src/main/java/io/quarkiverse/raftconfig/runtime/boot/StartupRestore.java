@@ -82,7 +82,7 @@ final class StartupRestore {
                 .thenCompose(isDone -> isDone ? CompletableFuture.completedFuture(null) : repeatUntilRestored());
     }
 
-    /** Returns whether this node has the restored state, whoever has sent it. Blocks. */
+    /** Returns whether this node has the restored state, which any member may have sent. Blocks. */
     private boolean tryToRestore() {
         PublishedState state = node.state();
         if (!state.isFresh()) {
