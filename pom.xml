@@ -54,7 +54,7 @@
         <!-- The same bytes from the same sources. -->
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-        <!-- The one place that names the platform: the newest LTS line. -->
+        <!-- The oldest supported LTS line. -->
         <quarkus.version>3.33.2</quarkus.version>
         <!-- For the descriptors of the extension. RaftConfigEnabled and QuarkusVersionCheck check the same range. -->
         <requiresQuarkusCore>[3.33,4)</requiresQuarkusCore>

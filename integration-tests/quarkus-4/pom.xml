@@ -83,7 +83,7 @@
             <artifactId>quarkus-mutiny</artifactId>
         </dependency>
         <dependency>
-            <!-- With those of the core, of ArC and of Mutiny. -->
+            <!-- Also brings the deployment modules of the core, ArC and Mutiny. -->
             <groupId>io.quarkus</groupId>
             <artifactId>quarkus-vertx-deployment</artifactId>
         </dependency>

@@ -6,8 +6,9 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 
 /**
- * Rejects Quarkus 4 (docs/design/packaging.md). The descriptor of the extension does that too, but Quarkus reads it only after
- * it has loaded the build steps, which fails with a missing class. The configuration of the build is created before both.
+ * Rejects Quarkus 4 (docs/design/packaging.md) while Quarkus creates the configuration of the build. The range in the
+ * descriptor
+ * comes too late: Quarkus first loads the build steps, and fails on a missing class.
  */
 public final class QuarkusVersionCheck implements SmallRyeConfigBuilderCustomizer {
     /** The end of the range in the descriptor. */
@@ -15,14 +16,14 @@ public final class QuarkusVersionCheck implements SmallRyeConfigBuilderCustomize
 
     @Override
     public void configBuilder(SmallRyeConfigBuilder builder) {
-        rejectLater(Version.getVersion());
+        rejectTooNew(Version.getVersion());
     }
 
     /** Accepts {@code 999-SNAPSHOT}, the main branch of Quarkus, for which Quarkus checks no range either. */
-    static void rejectLater(String quarkus) {
+    static void rejectTooNew(String quarkus) {
         if (quarkus.matches("\\d+\\..*") && Integer.parseInt(quarkus.split("\\.", 2)[0]) >= FIRST_UNSUPPORTED) {
             throw new ConfigurationException("quarkus-raft-config does not support Quarkus " + quarkus
-                    + " yet. Build the application with Quarkus " + RaftConfigEnabled.QUARKUS_MIN + " to 3.40.");
+                    + " yet. " + RaftConfigEnabled.USE_SUPPORTED);
         }
     }
 }

@@ -14,6 +14,8 @@ import io.quarkus.runtime.configuration.ConfigurationException;
 public record RaftConfigEnabled(RaftConfigBuildTimeConfig config) implements BooleanSupplier {
     /** As in the descriptor of the extension, which Quarkus does not check before version 4. */
     static final String QUARKUS_MIN = "3.33";
+    /** The way out of a version that is too early or too late. */
+    static final String USE_SUPPORTED = "Build the application with Quarkus " + QUARKUS_MIN + " to 3.40.";
 
     @Override
     public boolean getAsBoolean() {
@@ -26,7 +28,7 @@ public record RaftConfigEnabled(RaftConfigBuildTimeConfig config) implements Boo
     static void requireSupported(String quarkus) {
         if (ModuleDescriptor.Version.parse(quarkus).compareTo(ModuleDescriptor.Version.parse(QUARKUS_MIN)) < 0) {
             throw new ConfigurationException("quarkus-raft-config needs Quarkus " + QUARKUS_MIN
-                    + " or later, but this application is built with " + quarkus + ". Update the version of Quarkus.");
+                    + " or later, but this application is built with " + quarkus + ". " + USE_SUPPORTED);
         }
     }
 }

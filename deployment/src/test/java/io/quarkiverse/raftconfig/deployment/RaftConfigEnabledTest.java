@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Properties;
+import java.util.ServiceLoader;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 
 /** Which versions of Quarkus the extension supports. */
 class RaftConfigEnabledTest {
@@ -23,21 +25,28 @@ class RaftConfigEnabledTest {
     @ValueSource(strings = { "2.16.12.Final", "3.4.0", "3.27.0", "3.32.4" })
     void rejectsAnEarlierVersionByName(String quarkus) {
         assertThatThrownBy(() -> RaftConfigEnabled.requireSupported(quarkus)).isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("needs Quarkus 3.33 or later").hasMessageContaining(quarkus);
+                .hasMessageContaining("needs Quarkus 3.33 or later").hasMessageContaining(quarkus)
+                .hasMessageContaining("3.33 to 3.40");
     }
 
     @ParameterizedTest
     @ValueSource(strings = { "3.33.0", "3.33.2.1", "3.40.2", "999-SNAPSHOT" })
     void acceptsLaterVersions(String quarkus) {
         assertThatCode(() -> RaftConfigEnabled.requireSupported(quarkus)).doesNotThrowAnyException();
-        assertThatCode(() -> QuarkusVersionCheck.rejectLater(quarkus)).doesNotThrowAnyException();
+        assertThatCode(() -> QuarkusVersionCheck.rejectTooNew(quarkus)).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
     @ValueSource(strings = { "4.0.0.CR1", "4.0.2.1", "10.1.0" })
     void rejectsQuarkus4ByName(String quarkus) {
-        assertThatThrownBy(() -> QuarkusVersionCheck.rejectLater(quarkus)).isInstanceOf(ConfigurationException.class)
+        assertThatThrownBy(() -> QuarkusVersionCheck.rejectTooNew(quarkus)).isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("does not support Quarkus " + quarkus).hasMessageContaining("3.33 to 3.40");
+    }
+
+    @Test
+    void theConfigurationOfABuildFindsTheCheck() {
+        assertThat(ServiceLoader.load(SmallRyeConfigBuilderCustomizer.class).stream())
+                .anyMatch(it -> it.type() == QuarkusVersionCheck.class);
     }
 
     @Test

@@ -10,7 +10,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 
-/** The operations that need different code in Quarkus 3 and 4, so that one jar runs on both. */
+/** The operations that need different code with the libraries of Quarkus 3 and 4. No application can be built with 4 yet. */
 public interface QuarkusCompat {
     /** That of the running application. */
     QuarkusCompat CURRENT = current();

@@ -48,14 +48,14 @@ class ReferencesTest {
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages(EXTENSION);
-    /** A class can only be missed if its package is there. Other packages are those of jars that are not on this class path. */
+    private static final Set<String> PACKAGES = packagesOfClassPath();
+    /** A class counts as missing only if its package is there. Other packages belong to jars that could not be resolved. */
     private static final DescribedPredicate<JavaClass> LIBRARIES = DescribedPredicate.describe("of a library that is there",
             type -> !type.getName().startsWith(EXTENSION) && !type.getName().startsWith("java.") && !type.isPrimitive()
-                    && !type.isArray() && ReferencesTest.PACKAGES.contains(type.getPackageName()));
-    private static final Set<String> PACKAGES = packagesOfClassPath();
+                    && !type.isArray() && PACKAGES.contains(type.getPackageName()));
 
     @Test
-    void allClassesAndMembersThatTheExtensionUsesExistButForTheKnownOnes() {
+    void allClassesAndMembersThatTheExtensionUsesExistExceptForTheKnownOnes() {
         List<String> differences = differences();
 
         assertThat(differences).filteredOn(it -> KNOWN_DIFFERENCES.stream().noneMatch(it::startsWith)).isEmpty();
@@ -112,7 +112,7 @@ class ReferencesTest {
         return packages;
     }
 
-    /** Otherwise the other test proves nothing. */
+    /** Otherwise an empty list of differences would prove nothing. */
     @Test
     void whatIsOnlyForQuarkus3HasMissingReferences() {
         assertThat(missing(CLASSES.get(EXTENSION + ".compat.DedicatedVertx4")))

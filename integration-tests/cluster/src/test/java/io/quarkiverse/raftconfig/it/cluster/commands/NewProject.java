@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An empty Quarkus project with Quarkus REST, to which a reader has added what the README shows, and a test. */
 final class NewProject {
-    /** Null for the version of the sample. A project with another one has no Dev UI. */
+    /** The version of Quarkus for the project, or null for that of the sample. With another one, it has no Dev UI. */
     static final @Nullable String OTHER_QUARKUS = System.getProperty("tutorials.quarkus");
 
     private static final String IMPORTS = """
@@ -43,8 +43,8 @@ final class NewProject {
             """;
 
     /**
-     * Avoids the artifacts of newer versions that we could not resolve. An application without Kotlin or Hibernate lacks
-     * nothing.
+     * Excludes the artifacts of Quarkus 3.40 that we could not resolve, and takes the properties of the platform from the
+     * version of the sample.
      */
     private static final String UNRESOLVED = """
             <dependency>

@@ -150,12 +150,12 @@ class TutorialsIT {
         try (Terminal terminal = new Terminal(project, transcript("client"), environment(onLoopback()))) {
             // when a value is changed in dev mode, then the field has it, also after a reload
             terminal.start("./mvnw quarkus:dev", it -> it.contains("Live Coding activated"));
-            boolean hasDevUi = NewProject.OTHER_QUARKUS == null;
-            if (hasDevUi) {
+            boolean isOtherQuarkus = NewProject.OTHER_QUARKUS != null;
+            if (!isOtherQuarkus) {
                 assertThat(DevUi.put(port, "shop.discount-percent", "20")).containsPattern("changed\" ?: ?true");
                 assertThat(DevUi.put(port, "shop.discount-percent", "150")).containsPattern("changed\" ?: ?false");
             }
-            String amount = hasDevUi ? "160" : "200";
+            String amount = isOtherQuarkus ? "200" : "160";
             assertThat(terminal.run(price).success()).isEqualTo(amount + " EUR\n");
             terminal.run("sed -i.old s/EUR/USD/ src/main/java/shop/PriceResource.java").success();
             soon().until(() -> terminal.run(price).output(), (amount + " USD\n")::equals);
@@ -165,7 +165,7 @@ class TutorialsIT {
             terminal.run("sed -i.old s/USD/EUR/ src/main/java/shop/PriceResource.java").success();
             // On another Quarkus, NewProject itself causes a warning about the platform.
             assertThat(terminal.run("./mvnw package").success()).contains("Tests run: 1, Failures: 0")
-                    .doesNotContainPattern("\\[WARNING] \\[io.quarkus" + (hasDevUi ? "" : "(?!.*platform BOM imports)"));
+                    .doesNotContainPattern("\\[WARNING] \\[io.quarkus" + (isOtherQuarkus ? "(?!.*platform BOM imports)" : ""));
             assertThat(project.resolve("target/quarkus-app/lib/main"))
                     .isDirectoryNotContaining("regex:.*(mapdb|eclipse-collections|kotlin|guava|lz4)[^/]*");
 
