@@ -223,6 +223,7 @@
                                         <exclude>**/Grpc*TrialTest.java</exclude>
                                         <exclude>**/ResteasyClassicTrialTest.java</exclude>
                                         <exclude>**/KubernetesTargetsTest.java</exclude>
+                                        <exclude>**/*FragmentTest.java</exclude>
                                     </excludes>
                                 </configuration>
                             </execution>

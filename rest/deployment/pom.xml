@@ -198,6 +198,7 @@
                                         <exclude>**/TeamsTest.java</exclude>
                                         <exclude>**/TracesTest.java</exclude>
                                         <exclude>**/TwoPeopleTest.java</exclude>
+                                        <exclude>**/XmlRoutesTest.java</exclude>
                                     </excludes>
                                 </configuration>
                             </execution>
