@@ -251,6 +251,8 @@ public final class RunningApplications implements KnownApplications {
                 : CompletableFuture.completedFuture(first);
         return ready.thenCompose(round -> {
             long now = loop.nowMillis();
+            // An application may leave or arrive while the others answer. That does not change whether it was asked.
+            List<String> notAsked = reportsAbsent ? notAsked(round, beganMillis, now) : List.of();
             long othersMillis = Math.min(loop.limits().checkMillis(), Math.max(1, (beganMillis + timeoutMillis - now) / 2));
             SortedMap<ApplicationBuild, CompletableFuture<FeedResponse>> responses = ask(round, othersMillis,
                     Math.max(othersMillis, ownerAtMillis - now));
@@ -263,7 +265,8 @@ public final class RunningApplications implements KnownApplications {
                         .without(build -> !(responseOf.apply(build) instanceof FeedResponse.Checked) && isGone(build));
                 CombinedCheckResults checkResults = asking.result(responseOf,
                         rejecting -> isDryRun || rejections.tryReject(loop.nowMillis(), rejecting));
-                return reportsAbsent ? checkResults.alsoUnchecked(absent(asking, beganMillis, now)) : checkResults;
+                return reportsAbsent ? checkResults.alsoUnchecked(notAsked).alsoUnchecked(absent(asking, beganMillis))
+                        : checkResults;
             });
         });
     }
@@ -312,14 +315,18 @@ public final class RunningApplications implements KnownApplications {
         return here.has(name) || here.application().equals(name) || announced().has(name);
     }
 
-    /** The applications that may read a name of the write, but had no instance to ask. */
-    private List<String> absent(WriteCheckRound round, long beganMillis, long askedMillis) {
+    /** The applications that may read a name of the write, but have no instance to ask now. */
+    private List<String> notAsked(WriteCheckRound round, long beganMillis, long now) {
+        Stream<String> expectedReaders = round.hasSharedNames() ? expected.names(now) : Stream.empty();
+        return Stream.concat(absent(round, beganMillis).stream(),
+                expectedReaders.filter(name -> !isRunning(name)).map(PropertyName::printable)).toList();
+    }
+
+    /** The owners of names in the write, and the readers below a lost member, that have no build in {@code round}. */
+    private List<String> absent(WriteCheckRound round, long beganMillis) {
         List<String> absent = new ArrayList<>(round.absent());
         ofFollowers(expected.lostBuilds(beganMillis)).filter(build -> round.concerns(build) && !round.has(build))
                 .map(build -> PropertyName.printable(build.application())).forEach(absent::add);
-        if (round.hasSharedNames()) {
-            expected.names(askedMillis).filter(name -> !isRunning(name)).map(PropertyName::printable).forEach(absent::add);
-        }
         return absent;
     }
 

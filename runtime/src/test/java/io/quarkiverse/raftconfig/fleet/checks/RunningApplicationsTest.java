@@ -16,6 +16,8 @@ import java.util.concurrent.CompletionStage;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
@@ -155,6 +157,49 @@ class RunningApplicationsTest implements ConnectedFollowers {
         CompletableFuture<CombinedCheckResults> shared = beginCheck("limit", 5_000);
         assertDoneAfter(3_000, beginCheck("%orders.limit", 5_000));
         assertThat(shared).isCompletedWithValueMatching(it -> it.unchecked().equals(List.of("orders")));
+    }
+
+    @Test
+    void anApplicationThatMovesAgainAfterItsAnswerHasChecked() {
+        // given an application that has come from a lost member, and has answered
+        loseMemberOfOrders();
+        rejects("orders");
+        CompletableFuture<CombinedCheckResults> write = beginCheck("limit", 5_000);
+        assertThat(asked).hasSize(1);
+
+        // when it leaves before the other one answers
+        rejected.clear();
+        ofOtherMember = new FeedResponse.Checked(List.of());
+        time.passMillis(100);
+
+        assertThat(write).isCompletedWithValueMatching(it -> it.unchecked().isEmpty());
+    }
+
+    @ParameterizedTest(name = "with a timeout of {0} ms")
+    @CsvSource({ "1000, 550", "8000, 3050" })
+    void anApplicationThatArrivesTooLateHasNotChecked(long timeoutMillis, long arrivalMillis) {
+        // given a write that no longer waits for the application of a lost member
+        loseMemberOfOrders();
+        CompletableFuture<CombinedCheckResults> write = beginCheck("limit", timeoutMillis);
+        time.passMillis(arrivalMillis);
+        assertThat(write).isNotDone();
+
+        // when that one arrives before the other one answers
+        rejects("orders", "limit");
+        applications.announce();
+        ofOtherMember = new FeedResponse.Checked(List.of());
+        time.passMillis(100);
+
+        assertThat(asked).isEmpty();
+        assertThat(write).isCompletedWithValueMatching(it -> it.unchecked().equals(List.of("orders")));
+    }
+
+    /** The application {@code billing} stays, below a member that answers once {@link #ofOtherMember} is set. */
+    private void loseMemberOfOrders() {
+        applications.runs(new Shop());
+        applications.announced(new NodeId("n2"), new FeedFrame.Builds(List.of(new ApplicationBuild("orders", "1"))));
+        applications.announced(new NodeId("n3"), new FeedFrame.Builds(List.of(new ApplicationBuild("billing", "1"))));
+        applications.connected(Set.of(new NodeId("n3")), it -> true);
     }
 
     @Test
