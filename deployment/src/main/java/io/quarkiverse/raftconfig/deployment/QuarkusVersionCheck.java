@@ -7,8 +7,7 @@ import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 
 /**
  * Rejects Quarkus 4 (docs/design/packaging.md) while Quarkus creates the configuration of the build. The range in the
- * descriptor
- * comes too late: Quarkus first loads the build steps, and fails on a missing class.
+ * descriptor comes too late: Quarkus first loads the build steps, and fails on a missing class.
  */
 public final class QuarkusVersionCheck implements SmallRyeConfigBuilderCustomizer {
     /** The end of the range in the descriptor. */
