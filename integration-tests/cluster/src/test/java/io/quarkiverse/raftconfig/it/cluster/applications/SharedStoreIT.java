@@ -144,17 +144,22 @@ class SharedStoreIT {
         UUID key = UUID.randomUUID();
 
         // when the shared one is written after a dry run, and retried through the other member
-        JsonNode users = operator.usage("till.debit=2").path("usedBy");
+        JsonNode dryRun = operator.usage("till.debit=2");
+        JsonNode users = dryRun.path("usedBy");
         JsonNode written = accepted(complete(() -> operator.patchWithKey(key, "", "till.debit=2")));
-        JsonNode retried = accepted(complete(() -> store.operators.get(1).patchWithKey(key, "", "till.debit=2")));
+        // A retry lists a deployed value until the application has received the new one.
+        JsonNode retried = soon().until(
+                () -> accepted(complete(() -> store.operators.get(1).patchWithKey(key, "", "till.debit=2"))),
+                it -> it.findValues("replaces").isEmpty());
 
         // then each response lists the applications, and what overrides the value in one of them
         assertThat(users.findValuesAsText("application")).containsExactly("billing", "orders", SharedStore.REPORTS);
         assertThat(users).extracting(it -> it.at("/shadowedBy/name").asText()).containsExactly("", "%orders.till.debit", "");
         assertThat(written.at("/changes/0/effect").asText()).isEqualTo("live");
         assertThat(written.at("/changes/0/usedBy")).isEqualTo(users);
-        // At the time of the retry, the applications no longer use the deployed values.
-        assertThat(((ObjectNode) written.at("/changes/0")).remove("replaces")).isNotEmpty();
+        assertThat(dryRun.path("replaces")).isNotEmpty();
+        // If an application was late, that response is from a retry too.
+        ((ObjectNode) written.at("/changes/0")).remove("replaces");
         assertThat(retried).isEqualTo(written);
     }
 
