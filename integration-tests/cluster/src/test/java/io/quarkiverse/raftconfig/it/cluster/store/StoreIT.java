@@ -39,12 +39,6 @@ class StoreIT {
     private Path directory;
 
     @Test
-    void hasNoGuava() {
-        assertThat(Path.of(ThreeReplicas.required("cluster.store")).resolveSibling("lib/main"))
-                .isDirectoryContaining("glob:**mapdb.mapdb*").isDirectoryNotContaining("glob:**{guava,forkjoin}*");
-    }
-
-    @Test
     void doesNotStartWithoutALoginAndSaysWhatToSet() {
         try (Replica store = store()) {
             store.start();

@@ -39,6 +39,12 @@ class StoreRunIT {
     }
 
     @Test
+    void theJarsOfTheStoreIncludeNoGuava() {
+        assertThat(StorePage.ROOT.resolve("store/target/quarkus-app/lib/main"))
+                .isDirectoryContaining("glob:**mapdb.mapdb*").isDirectoryNotContaining("glob:**{guava,forkjoin}*");
+    }
+
+    @Test
     void aServiceFollowsWithItsTokenAndItsValuesArePromoted() throws IOException {
         // given the lines that two stores have printed
         List<String> local = start("local", "store/run --no-build");
