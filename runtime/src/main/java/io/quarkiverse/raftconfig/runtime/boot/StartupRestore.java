@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.runtime.boot;
 import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -124,7 +125,7 @@ final class StartupRestore {
 
     private Loaded load(Path file, PublishedState state) {
         try {
-            Backup backup = Backup.read(Files.readAllBytes(file));
+            Backup backup = read(file);
             Set<String> keys = encryption.missingKeys(backup.state());
             if (!keys.isEmpty()) {
                 throw refused(file, "its secrets need the key " + String.join(", ", keys) + ". Give all members the "
@@ -137,6 +138,16 @@ final class StartupRestore {
         } catch (MalformedStateException | RejectedWrite | LimitExceeded e) {
             throw refused(file, String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Checks the beginning first, because another file may not fit into the heap. A pipe can be read only once. */
+    private static Backup read(Path file) throws IOException {
+        if (Files.isRegularFile(file)) {
+            try (InputStream in = Files.newInputStream(file)) {
+                Backup.requireBeginning(in.readNBytes(8));
+            }
+        }
+        return Backup.read(Files.readAllBytes(file));
     }
 
     /** Empty if it is not there yet. */

@@ -4,6 +4,7 @@ import static io.quarkiverse.raftconfig.it.cluster.fixtures.Operator.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -112,6 +113,19 @@ class StartupRestoreIT {
             replica.start();
 
             assertThat(failure(replica)).contains("it has 2 files. Name one of them");
+        }
+    }
+
+    @Test
+    void itRejectsAnotherFileThatIsLargerThanTheHeap() throws IOException {
+        Path file = DIRECTORY.resolve("disk.img");
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw"); Replica replica = alone("large", file)) {
+            sparse.setLength(1L << 31);
+            replica.start();
+
+            assertThat(failure(replica)).contains("can't be restored: this file is not a backup");
+        } finally {
+            Files.delete(file);
         }
     }
 
