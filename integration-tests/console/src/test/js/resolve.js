@@ -4,7 +4,7 @@ const SCRIPTS = new URL(
 );
 
 /** A hook of Node.js: `console/model/names.js` is that script of the console, and it is a module, as it is for a browser. */
-export async function resolve(specifier, context, next) {
-    const found = await next(specifier.replace(/^console\//, SCRIPTS.href), context);
+export function resolve(specifier, context, next) {
+    const found = next(specifier.replace(/^console\//, SCRIPTS.href), context);
     return found.url.startsWith(SCRIPTS.href) ? { ...found, format: 'module' } : found;
 }

@@ -1,15 +1,8 @@
 /** Runs before each test file. It lets Node.js load the scripts of the console that need no DOM. */
-import { register } from 'node:module';
+import { registerHooks } from 'node:module';
+import { resolve } from './resolve.js';
 
-register('./resolve.js', import.meta.url);
+registerHooks({ resolve });
 
-// Browsers have both. Node.js 20 has neither, and later versions take the language from the machine.
-Map.groupBy ??= (items, keyOf) => {
-    const groups = new Map();
-    for (const item of items) {
-        const key = keyOf(item);
-        groups.set(key, [...(groups.get(key) ?? []), item]);
-    }
-    return groups;
-};
+// Node.js takes the language from the machine.
 Object.defineProperty(globalThis, 'navigator', { value: { languages: ['en-US'] } });

@@ -407,17 +407,19 @@ export class App {
                 <div class="toasts">
                     <p class=${this.#toast ? 'toast' : 'toast away'} role="status">
                         ${text}
-                        ${undo
-                            ? html`<button
-                                  @click=${() => {
-                                      undo();
-                                      this.#toast = null;
-                                      this.update();
-                                  }}
-                              >
-                                  ${t('undo')}
-                              </button>`
-                            : nothing}
+                        ${
+                            undo
+                                ? html`<button
+                                      @click=${() => {
+                                          undo();
+                                          this.#toast = null;
+                                          this.update();
+                                      }}
+                                  >
+                                      ${t('undo')}
+                                  </button>`
+                                : nothing
+                        }
                     </p>
                 </div>
                 ${this.#footer()} ${this.review.render()} ${this.restart.render()} ${this.#unchecked.render()}
@@ -460,24 +462,28 @@ export class App {
                     ([name]) => name,
                     ([name, page]) =>
                         html`<a href=${address([name])} aria-current=${page === current ? 'page' : 'false'}
-                            >${t(`page.${name}`)}${page === this.proposals && proposed
-                                ? html` <b class="badge">${proposed}</b>`
-                                : nothing}</a
+                            >${t(`page.${name}`)}${
+                                page === this.proposals && proposed ? html` <b class="badge">${proposed}</b>` : nothing
+                            }</a
                         >`,
                 )}
             </nav>
-            ${caller.read.length
-                ? html`<span
-                      class=${isLive ? 'live' : 'live off'}
-                      title=${t('revision', { revision: this.properties.revision })}
-                  >
-                      ${isLive ? t('live') : t('connecting')}
-                  </span>`
-                : nothing}
+            ${
+                caller.read.length
+                    ? html`<span
+                          class=${isLive ? 'live' : 'live off'}
+                          title=${t('revision', { revision: this.properties.revision })}
+                      >
+                          ${isLive ? t('live') : t('connecting')}
+                      </span>`
+                    : nothing
+            }
             ${caller.name ? html`<span class="user" translate="no">${caller.name}</span>` : nothing}
-            ${caller.logout
-                ? html`<a href=${this.api.address(caller.logout)} @click=${this.#logOut}>${t('logOut')}</a>`
-                : nothing}
+            ${
+                caller.logout
+                    ? html`<a href=${this.api.address(caller.logout)} @click=${this.#logOut}>${t('logOut')}</a>`
+                    : nothing
+            }
         </header>`;
     }
 

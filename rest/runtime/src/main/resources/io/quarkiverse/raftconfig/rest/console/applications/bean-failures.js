@@ -87,9 +87,11 @@ export class BeanFailures extends Part {
         const undo = () => rollbacks.undo(change.revision);
         return html`<p class="cause">${t('lastChange')} <b>${author(change)}</b> ${time(change.at)}${reason(change.comment)}</p>
             ${changeList([change])}
-            ${frame.mayWrite(change.name)
-                ? html`<button class="small" ?disabled=${!session.canWrite} @click=${undo}>${t('undoThis')}</button>`
-                : nothing}`;
+            ${
+                frame.mayWrite(change.name)
+                    ? html`<button class="small" ?disabled=${!session.canWrite} @click=${undo}>${t('undoThis')}</button>`
+                    : nothing
+            }`;
     }
 
     /** @param {Failed[]} failures */
@@ -105,12 +107,14 @@ export class BeanFailures extends Part {
                     >: ${visible(t('hasFailed', { place, count: instances, n: build.instances }))}
                 </p>
                 <p class="muted"><code translate="no">${visible(failed.reason)}</code></p>
-                ${index < CAUSES_MAX
-                    ? names.map((name) => this.#cause(failed, name))
-                    : links(
-                          names.map((name) => winner(build, name, this.app.properties)),
-                          application,
-                      )}
+                ${
+                    index < CAUSES_MAX
+                        ? names.map((name) => this.#cause(failed, name))
+                        : links(
+                              names.map((name) => winner(build, name, this.app.properties)),
+                              application,
+                          )
+                }
             </section>`;
         });
     }

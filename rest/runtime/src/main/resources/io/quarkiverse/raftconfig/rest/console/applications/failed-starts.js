@@ -31,9 +31,11 @@ export function failedStarts(app, failed) {
             ${visible(t(`starts.outcome.${latest.outcome}`, { node: latest.node, revision: latest.revision }))}
             ${time(latest.at)}
         </p>
-        ${isNewBuild || (lastGood && lastGood.build !== latest.build)
-            ? html`<p>${visible(t(isNewBuild ? 'starts.newBuild' : 'starts.otherBuild', { build: latest.build }))}</p>`
-            : nothing}
+        ${
+            isNewBuild || (lastGood && lastGood.build !== latest.build)
+                ? html`<p>${visible(t(isNewBuild ? 'starts.newBuild' : 'starts.otherBuild', { build: latest.build }))}</p>`
+                : nothing
+        }
         ${changedSinceFailure ? html`<p>${t('starts.changedSince')}</p>` : nothing}
         ${missing ? html`<p class="cause">${visible(t('starts.missing', { names: missing.join(', ') }))}</p>` : nothing}
         ${invalid.length ? html`<p class="cause">${t('starts.invalid')} ${links(invalid, application)}</p>` : nothing}
@@ -54,17 +56,19 @@ function changesSince({ frame, rollbacks, session }, application, { revision, ch
             ${visible(t('starts.rollBack', { what: prefix === `%${application}.` ? application : prefix, revision }))}
             ${isGuess(prefix) ? t('starts.guess') : nothing}
         </button> `;
-    return html`${changes.length
-        ? html`<p class="cause">${t('starts.changes', { revision })}</p>
-              ${changes.map(
-                  (change) =>
-                      html`<p>
-                          ${links([change.name], application)} <b>${author(change)}</b> ${time(change.at)}
-                          ${change.evidence ? t(`starts.evidence.${change.evidence}`) : nothing}
-                          ${change.useUnknown ? t('starts.useUnknown') : nothing}
-                      </p>`,
-              )}`
-        : nothing}
+    return html`${
+        changes.length
+            ? html`<p class="cause">${t('starts.changes', { revision })}</p>
+                  ${changes.map(
+                      (change) =>
+                          html`<p>
+                              ${links([change.name], application)} <b>${author(change)}</b> ${time(change.at)}
+                              ${change.evidence ? t(`starts.evidence.${change.evidence}`) : nothing}
+                              ${change.useUnknown ? t('starts.useUnknown') : nothing}
+                          </p>`,
+                  )}`
+            : nothing
+    }
     ${complete ? nothing : html`<p class="cause">${t('starts.incomplete', { revision })}</p>`}
     ${complete && !changes.length ? html`<p class="cause">${t('starts.noChanges', { revision })}</p>` : nothing}
     ${offered.length > 1 ? html`<p>${t('starts.inOrder')}</p>` : nothing} ${offered.map(button)}`;

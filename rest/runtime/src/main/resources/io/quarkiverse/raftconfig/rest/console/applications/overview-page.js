@@ -49,12 +49,16 @@ export class OverviewPage extends Part {
         ${stale.length ? html`<p class="banner" role="alert">${t('someFailed')} ${visible(some(stale))}</p>` : nothing}
         ${isElsewhere && failures.all.length ? link(t('someFailed')) : nothing}
         ${isElsewhere && this.#failedStarts.length ? link(t('starts.banner')) : nothing}
-        ${isElsewhere && frame.builds.some(({ build }) => build.overridden)
-            ? html`<p class="banner"><a href=${address(['overview'])}>${t('someOverridden')}</a></p>`
-            : nothing}
-        ${isElsewhere && frame.builds.some(({ build }) => build.warnings)
-            ? html`<p class="banner"><a href=${address(['overview'])}>${t('someWarnings')}</a></p>`
-            : nothing}`;
+        ${
+            isElsewhere && frame.builds.some(({ build }) => build.overridden)
+                ? html`<p class="banner"><a href=${address(['overview'])}>${t('someOverridden')}</a></p>`
+                : nothing
+        }
+        ${
+            isElsewhere && frame.builds.some(({ build }) => build.warnings)
+                ? html`<p class="banner"><a href=${address(['overview'])}>${t('someWarnings')}</a></p>`
+                : nothing
+        }`;
     }
 
     /** @returns {string[]} what this page can't vouch for */
@@ -133,28 +137,34 @@ export class OverviewPage extends Part {
             ${frame.builds.flatMap(({ application, build }) =>
                 (build.overridden ?? []).map((it) => overridden(application, it)),
             )}
-            ${unread.length
-                ? html`<p class="note unread">${t('unreadValues')} ${links(unread, frame.application)}</p>`
-                : nothing}
+            ${
+                unread.length
+                    ? html`<p class="note unread">${t('unreadValues')} ${links(unread, frame.application)}</p>`
+                    : nothing
+            }
             ${restarts.map(({ application, build }) => restart(this.app, application, build))}
             ${proposals.section(proposals.shown)}
-            ${plans.length
-                ? html`<h3>${t('planned')}</h3>
-                      ${planList(plans, PLANS_MAX)}`
-                : nothing}
+            ${
+                plans.length
+                    ? html`<h3>${t('planned')}</h3>
+                          ${planList(plans, PLANS_MAX)}`
+                    : nothing
+            }
             <h3>${t('applications')}</h3>
-            ${listed.length || stopped.length
-                ? html`<ul class="applications">
-                      <li class="columns" aria-hidden="true">
-                          <span>${t('name')}</span><span>${t('column.state')}</span> <span>${t('column.instances')}</span
-                          ><span>${t('column.size')}</span>
-                      </li>
-                      ${listed.map((it) => row(it, applications.isCurrent, applications.sizeOf(it.name)))}
-                      ${stopped.map((name) => stoppedRow(name, applications.sizeOf(name)))}
-                  </ul>`
-                : applications.isCurrent
-                  ? html`<p class="muted">${t('noneConnected')}</p>`
-                  : nothing}
+            ${
+                listed.length || stopped.length
+                    ? html`<ul class="applications">
+                          <li class="columns" aria-hidden="true">
+                              <span>${t('name')}</span><span>${t('column.state')}</span> <span>${t('column.instances')}</span
+                              ><span>${t('column.size')}</span>
+                          </li>
+                          ${listed.map((it) => row(it, applications.isCurrent, applications.sizeOf(it.name)))}
+                          ${stopped.map((name) => stoppedRow(name, applications.sizeOf(name)))}
+                      </ul>`
+                    : applications.isCurrent
+                      ? html`<p class="muted">${t('noneConnected')}</p>`
+                      : nothing
+            }
             ${session.caller.admin && !frame.application && !session.isFollower ? newApplication() : nothing}
         </section>`;
     }

@@ -46,9 +46,11 @@ export class SetupPage extends Part {
                 </li>
                 <li class=${instances ? 'done' : ''}>
                     <h3>${t('step.settings')}</h3>
-                    ${created
-                        ? this.#settings(created)
-                        : html`<p class="muted">${t(all?.length ? 'tokenNotShown' : 'settingsLater')}</p>`}
+                    ${
+                        created
+                            ? this.#settings(created)
+                            : html`<p class="muted">${t(all?.length ? 'tokenNotShown' : 'settingsLater')}</p>`
+                    }
                 </li>
                 <li class=${instances ? 'done' : ''}>
                     <h3>${t('step.start')}</h3>

@@ -153,27 +153,33 @@ export class WebhooksPage extends Part {
                 <button class="primary" ?disabled=${this.#isDisabled}>${t('addWebhook')}</button>
             </form>
             ${problem(this.#problem)}
-            ${this.#added
-                ? html`<pre class="settings" translate="no" tabindex="0">${this.#added.signingKey}</pre>
-                      <p class="conflict">${t('signingKeyOnce')}</p>`
-                : nothing}
+            ${
+                this.#added
+                    ? html`<pre class="settings" translate="no" tabindex="0">${this.#added.signingKey}</pre>
+                          <p class="conflict">${t('signingKeyOnce')}</p>`
+                    : nothing
+            }
             ${this.#all?.some(({ state }) => state === 'paused') ? this.#paused() : nothing}
-            ${this.#all?.length
-                ? html`<ol class="timeline tokens">
-                      ${this.#all.map((webhook) => this.#card(webhook))}
-                  </ol>`
-                : nothing}
+            ${
+                this.#all?.length
+                    ? html`<ol class="timeline tokens">
+                          ${this.#all.map((webhook) => this.#card(webhook))}
+                      </ol>`
+                    : nothing
+            }
         </section>`;
     }
 
     #paused() {
         const resume = () => this.#run(() => this.app.api.ask('POST', 'webhooks/resume'));
         return html`<p class="conflict">${t('webhooksPaused')}</p>
-            ${this.app.session.caller.admin
-                ? html`<p class="actions">
-                      <button ?disabled=${this.#isDisabled} @click=${resume}>${t('resumeWebhooks')}</button>
-                  </p>`
-                : nothing}`;
+            ${
+                this.app.session.caller.admin
+                    ? html`<p class="actions">
+                          <button ?disabled=${this.#isDisabled} @click=${resume}>${t('resumeWebhooks')}</button>
+                      </p>`
+                    : nothing
+            }`;
     }
 
     /** @param {Webhook} webhook */

@@ -12,9 +12,11 @@ export function conflict({ drafts, properties }, draft) {
     const { revision, value: text, masked, modifiedBy } = properties.get(draft.name);
     return html`<div class="conflict" role="alert">
         <p><code translate="no">${draft.name}</code></p>
-        ${revision === 0
-            ? html`<p>${t('removedMeanwhile')}</p>`
-            : html`<p>${t('changedMeanwhile', { by: person(modifiedBy) })} ${value(text, masked)}</p>`}
+        ${
+            revision === 0
+                ? html`<p>${t('removedMeanwhile')}</p>`
+                : html`<p>${t('changedMeanwhile', { by: person(modifiedBy) })} ${value(text, masked)}</p>`
+        }
         <button type="button" @click=${() => drafts.drop([draft.name])}>${t('takeTheirs')}</button>
         <button type="button" @click=${() => drafts.rebase(draft)}>${t('keepMine')}</button>
     </div>`;

@@ -71,16 +71,18 @@ export class Plans extends Part {
             ? html`<section class="note" aria-label=${t('planned')}>
                   <p>${plan(planned, this.app.properties.without(name))}</p>
                   <p class="muted">${t('plannedBy', { by: person(planned.by) })}${reason(planned.comment)}</p>
-                  ${this.app.frame.mayWrite(name)
-                      ? html`<button
-                            type="button"
-                            class="small"
-                            ?disabled=${!this.app.session.canWrite}
-                            @click=${() => this.#cancel(name)}
-                        >
-                            ${t(planned.kind === 'END' ? 'keepValue' : 'cancelPlan')}
-                        </button>`
-                      : nothing}
+                  ${
+                      this.app.frame.mayWrite(name)
+                          ? html`<button
+                                type="button"
+                                class="small"
+                                ?disabled=${!this.app.session.canWrite}
+                                @click=${() => this.#cancel(name)}
+                            >
+                                ${t(planned.kind === 'END' ? 'keepValue' : 'cancelPlan')}
+                            </button>`
+                          : nothing
+                  }
               </section>`
             : nothing;
     }

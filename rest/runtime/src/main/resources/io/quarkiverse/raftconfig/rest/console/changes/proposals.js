@@ -230,48 +230,60 @@ export class Proposals extends Part {
         return html`<li class="proposal">
             <p><b>${person(by)}</b> ${time(at)}${reason(comment)}</p>
             ${changeList(this.#changes(proposal))} ${schedule(proposal)}
-            ${outdated
-                ? html`<p class="conflict">
-                      ${t('proposalOutdated')} ${changedSince ? t('changedNames', { names: some(changedSince) }) : ''}
-                  </p>`
-                : nothing}
-            ${forAdmins.length && !outdated
-                ? html`<p class="conflict">${t('needsAdmin', { names: some(forAdmins) })}</p>`
-                : nothing}
-            ${obstacle && !outdated && by !== session.caller.name
-                ? html`<p class="muted">${t(obstacle, { names: some(unwritable) })}</p>`
-                : nothing}
-            ${failedTrial
-                ? html`<p class="conflict">${time(failedTrial.at)} ${t('failedTrial', { reason: failedTrial.reason })}</p>`
-                : nothing}
+            ${
+                outdated
+                    ? html`<p class="conflict">
+                          ${t('proposalOutdated')} ${changedSince ? t('changedNames', { names: some(changedSince) }) : ''}
+                      </p>`
+                    : nothing
+            }
+            ${
+                forAdmins.length && !outdated
+                    ? html`<p class="conflict">${t('needsAdmin', { names: some(forAdmins) })}</p>`
+                    : nothing
+            }
+            ${
+                obstacle && !outdated && by !== session.caller.name
+                    ? html`<p class="muted">${t(obstacle, { names: some(unwritable) })}</p>`
+                    : nothing
+            }
+            ${
+                failedTrial
+                    ? html`<p class="conflict">${time(failedTrial.at)} ${t('failedTrial', { reason: failedTrial.reason })}</p>`
+                    : nothing
+            }
             <p class="actions">
-                ${by === session.caller.name
-                    ? html`<button
-                              class="small"
-                              ?disabled=${!this.app.session.canWrite}
-                              @click=${() => this.#withdraw(proposal)}
-                          >
-                              ${t('withdraw')}
-                          </button>
-                          ${outdated ? nothing : html`<span class="muted">${t('ownProposal')}</span>`}`
-                    : mayWrite
-                      ? html`${outdated || session.caller.approves === false
-                                ? nothing
-                                : html`<button
-                                      class="small"
-                                      ?disabled=${!this.app.session.canWrite}
-                                      @click=${() => this.#approve(proposal)}
-                                  >
-                                      ${t('approve')}…
-                                  </button>`}
-                            <button
-                                class="small"
-                                ?disabled=${!this.app.session.canWrite}
-                                @click=${() => this.#reject(proposal)}
-                            >
-                                ${t('reject')}…
-                            </button>`
-                      : nothing}
+                ${
+                    by === session.caller.name
+                        ? html`<button
+                                  class="small"
+                                  ?disabled=${!this.app.session.canWrite}
+                                  @click=${() => this.#withdraw(proposal)}
+                              >
+                                  ${t('withdraw')}
+                              </button>
+                              ${outdated ? nothing : html`<span class="muted">${t('ownProposal')}</span>`}`
+                        : mayWrite
+                          ? html`${
+                                    outdated || session.caller.approves === false
+                                        ? nothing
+                                        : html`<button
+                                              class="small"
+                                              ?disabled=${!this.app.session.canWrite}
+                                              @click=${() => this.#approve(proposal)}
+                                          >
+                                              ${t('approve')}…
+                                          </button>`
+                                }
+                                <button
+                                    class="small"
+                                    ?disabled=${!this.app.session.canWrite}
+                                    @click=${() => this.#reject(proposal)}
+                                >
+                                    ${t('reject')}…
+                                </button>`
+                          : nothing
+                }
             </p>
         </li>`;
     }
@@ -280,11 +292,13 @@ export class Proposals extends Part {
     render() {
         return html`<section class="page">
             <h2>${t('page.proposals')}</h2>
-            ${this.size
-                ? html`<ol class="timeline">
-                      ${this.shown.map((proposal) => this.#card(proposal))}
-                  </ol>`
-                : html`<p class="notice">${t('noProposals')}</p>`}
+            ${
+                this.size
+                    ? html`<ol class="timeline">
+                          ${this.shown.map((proposal) => this.#card(proposal))}
+                      </ol>`
+                    : html`<p class="notice">${t('noProposals')}</p>`
+            }
         </section>`;
     }
 

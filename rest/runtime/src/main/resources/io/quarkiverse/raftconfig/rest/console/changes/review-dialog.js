@@ -194,9 +194,11 @@ export class ReviewDialog extends Part {
         ${isTriable && needsTrial ? html`<p class="note">${t(admin ? 'needsTrialAdmin' : 'needsTrial')}</p>` : nothing}
         ${isTriable && trial ? this.#duration() : nothing} ${trial ? this.#checkbox('unjudged', t('acceptUnjudged')) : nothing}
         ${trial && !isProposed ? this.#accepted() : nothing}
-        ${isTriable && trial && unused.length
-            ? html`<p class="note">${t('trialOfUnused', { names: unused.join(', ') })}</p>`
-            : nothing}
+        ${
+            isTriable && trial && unused.length
+                ? html`<p class="note">${t('trialOfUnused', { names: unused.join(', ') })}</p>`
+                : nothing
+        }
         ${isPlannable ? this.#schedule() : nothing}`;
     }
 
@@ -309,9 +311,11 @@ export class ReviewDialog extends Part {
         const earlier = this.app.properties.planned.get(name);
         const back = earlier?.kind === 'END' ? earlier : type === 'NEW' ? { value: null } : { value: old, masked };
         return html`<p class="note" role="status">
-            ${changes.length > 1
-                ? t('allEnd', { at: dateTime(ends) })
-                : planText({ ...back, kind: 'END', at: ends, until: null }, deployed)}
+            ${
+                changes.length > 1
+                    ? t('allEnd', { at: dateTime(ends) })
+                    : planText({ ...back, kind: 'END', at: ends, until: null }, deployed)
+            }
         </p>`;
     }
 
@@ -333,9 +337,11 @@ export class ReviewDialog extends Part {
                 ${this.#approval(plan)} ${plan.note ?? nothing}
                 ${changes?.length === 0 ? html`<p>${t('nothingDiffers')}</p>` : nothing} ${conflicts}
                 ${changes?.length ? changeList(changes) : nothing}
-                ${(changes || plan.hasReason) && plan.needsReason !== false
-                    ? whyField(name, comment, plan.typed, isReasonNeeded)
-                    : nothing}
+                ${
+                    (changes || plan.hasReason) && plan.needsReason !== false
+                        ? whyField(name, comment, plan.typed, isReasonNeeded)
+                        : nothing
+                }
                 ${this.#options(plan)} ${changes?.length ? [this.#ending(changes), this.#cancelled(changes)] : nothing}
                 ${this.#progress ? trialCard(this.#progress) : nothing} ${problem(this.#problem)}
                 <footer>
@@ -344,9 +350,11 @@ export class ReviewDialog extends Part {
                         class=${plan.isDangerous ? 'primary danger' : 'primary'}
                         ?disabled=${this.#busy || !this.app.session.canWrite || conflicts.length > 0 || changes?.length === 0}
                     >
-                        ${plan.checked?.some((change) => change.needsApproval) && !emergency
-                            ? t('propose')
-                            : plan.action.replace(/\s*…$/, '')}
+                        ${
+                            plan.checked?.some((change) => change.needsApproval) && !emergency
+                                ? t('propose')
+                                : plan.action.replace(/\s*…$/, '')
+                        }
                     </button>
                 </footer>
             </form>

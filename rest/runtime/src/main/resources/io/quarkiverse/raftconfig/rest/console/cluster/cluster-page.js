@@ -95,16 +95,18 @@ export class ClusterPage extends Part {
             ${broken.map((/** @type {any} */ peer) => html`<p class="note">${peer.id}: ${peer.problem}</p>`)}
             <dl>
                 ${item('address', address)}
-                ${status
-                    ? [
-                          item('term', numbers.format(status.term)),
-                          item('applied', numbers.format(status.lastApplied), behind && t('behind', { n: behind })),
-                          item('atRevision', numbers.format(status.revision)),
-                          item('disk', status.disk && diskText(status.disk)),
-                          item('followers', status.followers?.count && numbers.format(status.followers.count)),
-                          item('version', status.version, differs && t('otherSchema')),
-                      ]
-                    : nothing}
+                ${
+                    status
+                        ? [
+                              item('term', numbers.format(status.term)),
+                              item('applied', numbers.format(status.lastApplied), behind && t('behind', { n: behind })),
+                              item('atRevision', numbers.format(status.revision)),
+                              item('disk', status.disk && diskText(status.disk)),
+                              item('followers', status.followers?.count && numbers.format(status.followers.count)),
+                              item('version', status.version, differs && t('otherSchema')),
+                          ]
+                        : nothing
+                }
             </dl>
             ${this.app.session.caller.admin && this.#members.length > 1 ? this.#actions(member, member === leader) : nothing}
         </article>`;
@@ -141,11 +143,13 @@ export class ClusterPage extends Part {
                 },
             });
         return html`<p class="actions">
-            ${voter && !leads && status
-                ? html`<button class="small" ?disabled=${!this.app.session.canWrite} @click=${transfer}>
-                      ${t('transfer')}
-                  </button>`
-                : nothing}
+            ${
+                voter && !leads && status
+                    ? html`<button class="small" ?disabled=${!this.app.session.canWrite} @click=${transfer}>
+                          ${t('transfer')}
+                      </button>`
+                    : nothing
+            }
             <button class="small danger" ?disabled=${!this.app.session.canWrite} @click=${remove}>${t('remove')}</button>
         </p>`;
     }
@@ -246,12 +250,14 @@ function picture(leader, others) {
     });
     const height = top - 60 + rows * 110;
     return html`<svg class="picture" viewBox=${`0 0 ${WIDTH} ${height}`} role="img" aria-label=${t('picture')}>
-        ${leader
-            ? places.map(
-                  ({ member, x, y }) =>
-                      svg`<line class=${isReachable(member) ? 'link' : 'link broken'} x1=${WIDTH / 2} y1="50" x2=${x} y2=${y} />`,
-              )
-            : nothing}
+        ${
+            leader
+                ? places.map(
+                      ({ member, x, y }) =>
+                          svg`<line class=${isReachable(member) ? 'link' : 'link broken'} x1=${WIDTH / 2} y1="50" x2=${x} y2=${y} />`,
+                  )
+                : nothing
+        }
         ${leader ? node(leader, WIDTH / 2, 50, true) : nothing} ${places.map(({ member, x, y }) => node(member, x, y, false))}
     </svg>`;
 }

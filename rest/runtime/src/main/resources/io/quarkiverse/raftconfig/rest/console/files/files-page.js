@@ -63,9 +63,11 @@ const forget = (/** @type {any} */ event) => (event.target.value = '');
 /** @param {Drift} drift */
 function driftLine({ name, kind, by = '', comment, application = '', source = '' }) {
     return html`<li>
-        <code translate="no">${name}</code> ${kind === 'OVERRIDDEN'
-            ? visible(t('drift.OVERRIDDEN', { application, source }))
-            : t(`drift.${kind}`, { by: person(by) })}
+        <code translate="no">${name}</code> ${
+            kind === 'OVERRIDDEN'
+                ? visible(t('drift.OVERRIDDEN', { application, source }))
+                : t(`drift.${kind}`, { by: person(by) })
+        }
         ${comment ? html`<q>${visible(comment)}</q>` : nothing}
     </li>`;
 }
@@ -283,31 +285,37 @@ export class FilesPage extends Part {
                             </button>`,
                     ),
                 )}
-                ${hasFlags
-                    ? html`<button
-                          @click=${() => this.#download('export', { format: 'flagd', application }, this.#name('flagd.json'))}
-                      >
-                          ${t('flag.export')}
-                      </button>`
-                    : nothing}
+                ${
+                    hasFlags
+                        ? html`<button
+                              @click=${() => this.#download('export', { format: 'flagd', application }, this.#name('flagd.json'))}
+                          >
+                              ${t('flag.export')}
+                          </button>`
+                        : nothing
+                }
             </p>
-            ${session.caller.admin && !frame.name
-                ? html`<h2>${t('backup')}</h2>
-                      <p class="muted">${t('backupHint')}</p>
-                      <p class="actions">
-                          <button @click=${() => this.#download('backup', {}, this.#name('backup'))}>${t('backupNow')}</button>
-                      </p>
-                      <label class="drop">
-                          <span>${t('restoreDrop')}</span>
-                          <input
-                              type="file"
-                              accept=".backup"
-                              ?disabled=${!this.app.session.canWrite}
-                              @click=${forget}
-                              @change=${choose}
-                          />
-                      </label>`
-                : nothing}
+            ${
+                session.caller.admin && !frame.name
+                    ? html`<h2>${t('backup')}</h2>
+                          <p class="muted">${t('backupHint')}</p>
+                          <p class="actions">
+                              <button @click=${() => this.#download('backup', {}, this.#name('backup'))}>
+                                  ${t('backupNow')}
+                              </button>
+                          </p>
+                          <label class="drop">
+                              <span>${t('restoreDrop')}</span>
+                              <input
+                                  type="file"
+                                  accept=".backup"
+                                  ?disabled=${!this.app.session.canWrite}
+                                  @click=${forget}
+                                  @change=${choose}
+                              />
+                          </label>`
+                    : nothing
+            }
         </section>`;
     }
 
@@ -317,11 +325,13 @@ export class FilesPage extends Part {
         const { choice, frame } = this.app;
         const scope = this.#application ? 'own' : frame.name ? 'shared' : 'all';
         return html`<h2>${t('import')}</h2>
-            ${choice.isShared
-                ? html`<p class=${scope === 'own' ? 'note target' : 'conflict target'}>
-                      ${visible(t(`importInto.${scope}`, { application: choice.name }))}
-                  </p>`
-                : nothing}
+            ${
+                choice.isShared
+                    ? html`<p class=${scope === 'own' ? 'note target' : 'conflict target'}>
+                          ${visible(t(`importInto.${scope}`, { application: choice.name }))}
+                      </p>`
+                    : nothing
+            }
             <label class="drop">
                 <span>${t('dropHint')}</span>
                 <input type="file" ?disabled=${!this.app.session.canWrite} @click=${forget} @change=${choose} />
@@ -391,9 +401,11 @@ export class FilesPage extends Part {
             <p><b>${t('overwritesByHand', { n: overwritten.length })}</b></p>
             <ul>
                 ${newest.map(({ name, modifiedBy: by, comment }) => driftLine({ name, kind: 'WRITTEN', by, comment }))}
-                ${overwritten.length > newest.length
-                    ? html`<li>${t('more', { n: overwritten.length - newest.length })}</li>`
-                    : nothing}
+                ${
+                    overwritten.length > newest.length
+                        ? html`<li>${t('more', { n: overwritten.length - newest.length })}</li>`
+                        : nothing
+                }
             </ul>
             ${sources.size ? html`<p>${t('knownSources', { sources: some([...sources]) })}</p>` : nothing}
         </div>`;
@@ -406,27 +418,33 @@ export class FilesPage extends Part {
     #difference(wanted, preview) {
         const { changes, skipped = [], missingSecrets = [], keptSecrets = [], unresolvedVariables = [], drift = [] } = preview;
         const objection = this.app.frame.objection(changes);
-        return html`${drift.length
-                ? html`<h3>${t(wanted.overwrite ? 'driftOverwritten' : 'driftKept')}</h3>
-                      <ul>
-                          ${drift.map(driftLine)}
-                      </ul>`
-                : nothing}
+        return html`${
+                drift.length
+                    ? html`<h3>${t(wanted.overwrite ? 'driftOverwritten' : 'driftKept')}</h3>
+                          <ul>
+                              ${drift.map(driftLine)}
+                          </ul>`
+                    : nothing
+            }
             ${nameList('keptSecrets', keptSecrets)}
             <h3>${changes.length ? t('importPreview', { n: changes.length }) : t('nothingDiffers')}</h3>
             ${problem(objection && `${objection} ${t('narrowImport')}`)} ${this.#byHand(changes, drift, wanted.source ?? '')}
             ${changeList(changes)} ${effects(this.app, changes)}
             ${sideEffects(changes).map((text) => html`<p class="note">${visible(text)}</p>`)} ${approvalNote(this.app, changes)}
-            ${skipped.length
-                ? html`<h3>${t('skipped')}</h3>
-                      <ul>
-                          ${skipped.map(skippedLine)}
-                      </ul>`
-                : nothing}
+            ${
+                skipped.length
+                    ? html`<h3>${t('skipped')}</h3>
+                          <ul>
+                              ${skipped.map(skippedLine)}
+                          </ul>`
+                    : nothing
+            }
             ${nameList('unresolvedVariables', unresolvedVariables)} ${nameList('missingSecrets', missingSecrets)}
-            ${changes.length
-                ? whyField(this.app.session.caller.name, wanted.comment, (comment) => (wanted.comment = comment))
-                : nothing}
+            ${
+                changes.length
+                    ? whyField(this.app.session.caller.name, wanted.comment, (comment) => (wanted.comment = comment))
+                    : nothing
+            }
             <footer>
                 <button
                     class="primary"

@@ -275,25 +275,31 @@ export class HistoryPage extends Part {
             </div>
             <div class="tools">${this.#range()}</div>
             ${this.#difference ? this.#sideBySide(this.#difference) : nothing}
-            ${this.#loaded && this.#revisions.length === 0 && !this.#next
-                ? html`<p class="notice">${t('noChanges')}</p>`
-                : nothing}
-            ${this.#difference
-                ? nothing
-                : [...byDay].map(
-                      ([name, made]) =>
-                          html`<h2>${name}</h2>
-                              <ol class="timeline">
-                                  ${repeat(
-                                      made,
-                                      (it) => it.revision,
-                                      (it) => this.#entry(it),
-                                  )}
-                              </ol>`,
-                  )}
-            ${this.#next && !this.#difference
-                ? html`<button @click=${() => this.#load(this.#next)}>${t('older')}</button>`
-                : nothing}
+            ${
+                this.#loaded && this.#revisions.length === 0 && !this.#next
+                    ? html`<p class="notice">${t('noChanges')}</p>`
+                    : nothing
+            }
+            ${
+                this.#difference
+                    ? nothing
+                    : [...byDay].map(
+                          ([name, made]) =>
+                              html`<h2>${name}</h2>
+                                  <ol class="timeline">
+                                      ${repeat(
+                                          made,
+                                          (it) => it.revision,
+                                          (it) => this.#entry(it),
+                                      )}
+                                  </ol>`,
+                      )
+            }
+            ${
+                this.#next && !this.#difference
+                    ? html`<button @click=${() => this.#load(this.#next)}>${t('older')}</button>`
+                    : nothing
+            }
         </section>`;
     }
 
@@ -342,22 +348,24 @@ export class HistoryPage extends Part {
     #sideBySide({ from, to, changes }) {
         return html`<h2>${t('differences', { from, to })}</h2>
             <a href=${address(['history', this.#typed])}>← ${t('allChanges')}</a>
-            ${changes === null
-                ? html`<p class="muted">${t('loading')}</p>`
-                : changes.length === 0
-                  ? html`<p class="notice">${t('nothingDiffers')}</p>`
-                  : html`<table class="sides">
-                        <thead>
-                            <tr>
-                                <th>${t('name')}</th>
-                                <th>${t('revision', { revision: from })}</th>
-                                <th>${t('revision', { revision: to })}</th>
-                            </tr>
-                        </thead>
-                        <tbody>
-                            ${changes.map((change) => side(change, this.app.choice.ownPrefix))}
-                        </tbody>
-                    </table>`}`;
+            ${
+                changes === null
+                    ? html`<p class="muted">${t('loading')}</p>`
+                    : changes.length === 0
+                      ? html`<p class="notice">${t('nothingDiffers')}</p>`
+                      : html`<table class="sides">
+                            <thead>
+                                <tr>
+                                    <th>${t('name')}</th>
+                                    <th>${t('revision', { revision: from })}</th>
+                                    <th>${t('revision', { revision: to })}</th>
+                                </tr>
+                            </thead>
+                            <tbody>
+                                ${changes.map((change) => side(change, this.app.choice.ownPrefix))}
+                            </tbody>
+                        </table>`
+            }`;
     }
 
     /** @param {Revision} made */
@@ -398,21 +406,27 @@ export class HistoryPage extends Part {
             ${changes.length ? changeList(changes, CHANGES_MAX, ownPrefix) : nothing}
             ${plans ? planList(plans, CHANGES_MAX, ownPrefix) : nothing}
             ${changes.length || plans ? nothing : proposalLine(proposal, ownPrefix)}
-            ${made.changes.length && made.changes.every(({ name }) => this.app.session.may('write', name))
-                ? html`<p class="actions">
-                      <button
-                          class="small"
-                          ?disabled=${!this.app.session.canWrite}
-                          @click=${() => this.app.rollbacks.undo(revision)}
-                      >
-                          ${t('undoThis')}
-                      </button>
-                      ${revision < newest ? this.#goBack(made) : nothing}
-                      ${revision < newest
-                          ? html`<a href=${address(['history', this.#typed, `${revision}..${newest}`])}>${t('compareNow')}</a>`
-                          : nothing}
-                  </p>`
-                : nothing}
+            ${
+                made.changes.length && made.changes.every(({ name }) => this.app.session.may('write', name))
+                    ? html`<p class="actions">
+                          <button
+                              class="small"
+                              ?disabled=${!this.app.session.canWrite}
+                              @click=${() => this.app.rollbacks.undo(revision)}
+                          >
+                              ${t('undoThis')}
+                          </button>
+                          ${revision < newest ? this.#goBack(made) : nothing}
+                          ${
+                              revision < newest
+                                  ? html`<a href=${address(['history', this.#typed, `${revision}..${newest}`])}
+                                        >${t('compareNow')}</a
+                                    >`
+                                  : nothing
+                          }
+                      </p>`
+                    : nothing
+            }
         </li>`;
     }
 }

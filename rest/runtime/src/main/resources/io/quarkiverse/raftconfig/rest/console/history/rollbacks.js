@@ -115,15 +115,19 @@ export class Rollbacks extends Part {
  */
 export function warnings({ startProblems, plans = [], ...checks }) {
     const restored = plans.filter(({ event }) => event === 'PLANNED').map(({ name }) => name);
-    return html`${startProblems
-        ? html`<div class="conflict" role="alert">
-              <p><b>${t('startProblems')}</b></p>
-              ${startProblems.map((it) => html`<p><code translate="no">${it.name}</code> ${visible(reasonText(it))}</p>`)}
-          </div>`
-        : nothing}
-    ${restored.length
-        ? html`<p class="conflict">${t('restoresPlans', { n: restored.length, names: some(restored) })}</p>`
-        : nothing}
+    return html`${
+        startProblems
+            ? html`<div class="conflict" role="alert">
+                  <p><b>${t('startProblems')}</b></p>
+                  ${startProblems.map((it) => html`<p><code translate="no">${it.name}</code> ${visible(reasonText(it))}</p>`)}
+              </div>`
+            : nothing
+    }
+    ${
+        restored.length
+            ? html`<p class="conflict">${t('restoresPlans', { n: restored.length, names: some(restored) })}</p>`
+            : nothing
+    }
     ${missingChecks(checks).map((text) => html`<p class="note">${text}</p>`)}`;
 }
 

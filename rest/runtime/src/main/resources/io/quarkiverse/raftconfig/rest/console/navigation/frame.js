@@ -128,9 +128,11 @@ export class Frame extends Part {
         const scope = this.name === ALL ? 'all' : choice.ownPrefix ? 'own' : 'shared';
         return html`<div class=${`frame ${scope}`}>
             ${select('application', [...names], this.name, choose, label)} ${choice.render()}
-            ${this.isWritable
-                ? html`<span class="muted scope">${visible(t(`scope.${scope}`, { application: this.name }))}</span>`
-                : nothing}
+            ${
+                this.isWritable
+                    ? html`<span class="muted scope">${visible(t(`scope.${scope}`, { application: this.name }))}</span>`
+                    : nothing
+            }
         </div>`;
     }
 }

@@ -57,9 +57,11 @@ export function buildUses({ name, builds }, uses, plain, app) {
                     <b translate="no">${visible(builds.length > 1 ? `${name} (${t('buildIs', { id: build.id })})` : name)}</b>
                     ${use ? described(use, build, plain, app) : t('loading')}
                 </p>
-                ${build.restartPending.names.includes(plain) && !use?.property?.keptBy
-                    ? html`<p class="pending">${t('keptUntilRestart')}</p>`
-                    : nothing}`;
+                ${
+                    build.restartPending.names.includes(plain) && !use?.property?.keptBy
+                        ? html`<p class="pending">${t('keptUntilRestart')}</p>`
+                        : nothing
+                }`;
         })}
         ${isWaiting ? restartButton(app, name) : nothing}
     </div>`;

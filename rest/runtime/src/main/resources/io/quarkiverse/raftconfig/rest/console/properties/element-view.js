@@ -179,16 +179,20 @@ export class ElementView extends Part {
                 ${isStored && changed.length ? changeList(changed.map((draft) => changeOf(draft, this.app))) : nothing}
                 ${changed.length ? whyField(session.caller.name, changed[0].comment, explain) : nothing}
                 <footer>
-                    ${changed.length
-                        ? html`<button type="button" @click=${() => drafts.discard(changed.map((it) => it.name))}>
-                                  ${t('discard')}
-                              </button>
-                              <button type="button" ?disabled=${!canSave} @click=${() => this.app.reviewDrafts(changed)}>
-                                  ${t('saveOptions')}
-                              </button>`
-                        : isStored && mayWrite
-                          ? html`<button type="button" class="danger" @click=${() => this.#remove()}>${t('remove')}</button>`
-                          : nothing}
+                    ${
+                        changed.length
+                            ? html`<button type="button" @click=${() => drafts.discard(changed.map((it) => it.name))}>
+                                      ${t('discard')}
+                                  </button>
+                                  <button type="button" ?disabled=${!canSave} @click=${() => this.app.reviewDrafts(changed)}>
+                                      ${t('saveOptions')}
+                                  </button>`
+                            : isStored && mayWrite
+                              ? html`<button type="button" class="danger" @click=${() => this.#remove()}>
+                                    ${t('remove')}
+                                </button>`
+                              : nothing
+                    }
                     <button class="primary" ?disabled=${!canSave}>
                         ${t(changed.some((draft) => draft.needsApproval) ? 'propose' : 'save')}
                     </button>
@@ -288,9 +292,11 @@ export class ElementView extends Part {
         return html`<div class="field">
                 <label for=${id} translate="no">${this.#label(name)}</label>
                 ${valueField(this.app, name, (text) => this.#edit(name, text), { id, placeholder, isRequired })}
-                ${wrong
-                    ? html`<span class="wrong" role="alert">${wrong}</span>`
-                    : html`<span class="muted">${hints.filter(Boolean).join(' · ') || allowed(declarations)}</span>`}
+                ${
+                    wrong
+                        ? html`<span class="wrong" role="alert">${wrong}</span>`
+                        : html`<span class="muted">${hints.filter(Boolean).join(' · ') || allowed(declarations)}</span>`
+                }
             </div>
             ${this.app.plans.render(name)}`;
     }
@@ -318,17 +324,19 @@ function adding({ name, isList }, add) {
     };
     // Not a form, because it may be in one.
     return html`<p class="range">
-        ${isList
-            ? nothing
-            : html`<input
-                  aria-label=${`${t('key')}: ${name}`}
-                  placeholder=${t('key')}
-                  autocomplete="off"
-                  spellcheck="false"
-                  pattern=${KEY}
-                  title=${t('keyHint')}
-                  @keydown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && added(event)}
-              />`}
+        ${
+            isList
+                ? nothing
+                : html`<input
+                      aria-label=${`${t('key')}: ${name}`}
+                      placeholder=${t('key')}
+                      autocomplete="off"
+                      spellcheck="false"
+                      pattern=${KEY}
+                      title=${t('keyHint')}
+                      @keydown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && added(event)}
+                  />`
+        }
         <button type="button" class="small" @click=${added}>${t('add')}</button>
     </p>`;
 }

@@ -60,15 +60,17 @@ export class FlagsPage extends Part {
         return html`<section class="page">
             <h2>${t('page.flags')}</h2>
             <p class="muted">${t(names.length ? 'flags.hint' : 'flags.none')}</p>
-            ${names.length
-                ? html`<ul class="flags">
-                      ${repeat(
-                          names,
-                          (name) => name,
-                          (name) => this.#row(name),
-                      )}
-                  </ul>`
-                : nothing}
+            ${
+                names.length
+                    ? html`<ul class="flags">
+                          ${repeat(
+                              names,
+                              (name) => name,
+                              (name) => this.#row(name),
+                          )}
+                      </ul>`
+                    : nothing
+            }
             ${this.#newFlag()}
         </section>`;
     }

@@ -198,11 +198,13 @@ export function applied(uses, shown, app) {
     const line = (/** @type {string} */ who, /** @type {Use} */ use) =>
         use.isUnread ? html`<b>${who}</b> ${t('use.unread')}` : html`<b>${t('uses', { what: who })}</b> ${what(use)}`;
     return html`<div class="applied" role="status">
-        ${isSame
-            ? html`<p>${line(choice.isShared ? choice.name : ownName(session), all[0])}</p>`
-            : html`<ul>
-                  ${all.map((use) => html`<li>${line(use.node, use)}</li>`)}
-              </ul>`}
+        ${
+            isSame
+                ? html`<p>${line(choice.isShared ? choice.name : ownName(session), all[0])}</p>`
+                : html`<ul>
+                      ${all.map((use) => html`<li>${line(use.node, use)}</li>`)}
+                  </ul>`
+        }
         ${pending(all, app)}
     </div>`;
 }
@@ -298,9 +300,11 @@ export function usedOn(name, uses, properties, isEdited) {
                       const text = kind === 'used' && isEdited ? 'use.stored' : `use.${kind}`;
                       return html`<li class=${kind}>
                           <b>${use.node}</b>
-                          ${kind === 'overridden' && !use.protected && !use.tried
-                              ? html`${t('use.overridden')} ${used(use, properties)}`
-                              : t(use.protected ? 'use.protected' : use.tried ? 'use.tried' : text)}
+                          ${
+                              kind === 'overridden' && !use.protected && !use.tried
+                                  ? html`${t('use.overridden')} ${used(use, properties)}`
+                                  : t(use.protected ? 'use.protected' : use.tried ? 'use.tried' : text)
+                          }
                       </li>`;
                   })}
               </ul>`;

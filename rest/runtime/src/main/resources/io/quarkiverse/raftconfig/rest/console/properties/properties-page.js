@@ -255,9 +255,11 @@ export class PropertiesPage extends Part {
                         @input=${(/** @type {any} */ event) => this.#find(event.target.value)}
                         @keydown=${(/** @type {KeyboardEvent} */ event) => this.#leaveSearch(event)}
                     />
-                    ${this.app.frame.isWritable
-                        ? html`<button @click=${() => this.#create(true)}>${t('newProperty')}</button>`
-                        : nothing}
+                    ${
+                        this.app.frame.isWritable
+                            ? html`<button @click=${() => this.#create(true)}>${t('newProperty')}</button>`
+                            : nothing
+                    }
                 </div>
                 ${this.#filters()} ${lines.length ? this.#lineWindow(lines) : this.#nothing()}
                 <p class="muted count" role="status">
@@ -403,13 +405,17 @@ export class PropertiesPage extends Part {
         const text = displayed.masked
             ? t('hidden')
             : (displayed.value ?? missing).slice(0, TEXT_MAX) + unit(properties.declarations(name), displayed.value);
-        return html`${names.some((it) => properties.planned.has(it))
-                ? html`<span role="img" aria-label=${t('planned')} title=${t('planned')}>◷</span>`
-                : nothing}
+        return html`${
+                names.some((it) => properties.planned.has(it))
+                    ? html`<span role="img" aria-label=${t('planned')} title=${t('planned')}>◷</span>`
+                    : nothing
+            }
             ${this.#unusedMark(stored)} ${hasFailed ? html`<span class="changed bad">${t('rejectedMark')}</span>` : nothing}
-            ${names.some((it) => properties.dropped.has(it))
-                ? html`<span class="changed">${t('filter.dropped')}</span>`
-                : nothing}
+            ${
+                names.some((it) => properties.dropped.has(it))
+                    ? html`<span class="changed">${t('filter.dropped')}</span>`
+                    : nothing
+            }
             ${names.some((it) => properties.proposed.has(it)) ? html`<span class="changed">${t('proposed')}</span>` : nothing}
             ${names.some((it) => drafts.all.has(it)) ? html`<span class="changed">${t('notSaved')}</span>` : nothing}
             <span
@@ -417,14 +423,18 @@ export class PropertiesPage extends Part {
                 translate=${displayed.value === null ? 'yes' : 'no'}
                 >${visible(text)}</span
             >
-            ${others.length
-                ? html`<span class="muted others" translate="no"
-                      >${others.map((it) => otherProfile(it, choice.isShared)).join(', ')}</span
-                  >`
-                : nothing}
-            ${origin || profile
-                ? html`<span class="muted when">${[profile, origin].filter(Boolean).join(' · ')}</span>`
-                : nothing}`;
+            ${
+                others.length
+                    ? html`<span class="muted others" translate="no"
+                          >${others.map((it) => otherProfile(it, choice.isShared)).join(', ')}</span
+                      >`
+                    : nothing
+            }
+            ${
+                origin || profile
+                    ? html`<span class="muted when">${[profile, origin].filter(Boolean).join(' · ')}</span>`
+                    : nothing
+            }`;
     }
 
     /**
@@ -493,17 +503,19 @@ export class PropertiesPage extends Part {
             </label>
             <datalist id="declared">${[...unset, ...levels].map((name) => html`<option value=${name}></option>`)}</datalist>
             <p class="muted">${choice.ownPrefix ? visible(t('ownNameHint', { application: choice.name })) : t('nameHint')}</p>
-            ${levels.length
-                ? html`<p class="muted">${t('levelsHint')}</p>
-                      <ul class="names">
-                          ${levels.slice(0, LEVELS_MAX).map(
-                              (name) =>
-                                  html`<li>
-                                      <a translate="no" href=${addressOf(choice.ownPrefix + name)}>${name}</a>
-                                  </li>`,
-                          )}
-                      </ul>`
-                : nothing}
+            ${
+                levels.length
+                    ? html`<p class="muted">${t('levelsHint')}</p>
+                          <ul class="names">
+                              ${levels.slice(0, LEVELS_MAX).map(
+                                  (name) =>
+                                      html`<li>
+                                          <a translate="no" href=${addressOf(choice.ownPrefix + name)}>${name}</a>
+                                      </li>`,
+                              )}
+                          </ul>`
+                    : nothing
+            }
             <footer>
                 <button type="button" @click=${() => this.#create(false)}>${t('cancel')}</button>
                 <button class="primary">${t('next')}</button>

@@ -158,10 +158,12 @@ export class PropertyView extends Part {
         return html`<a class="back" href=${addressOf('')}>← ${t('page.properties')}</a>
             <h2 class="title" translate="no">${profiled(name)[1]}</h2>
             ${element ? html`<p><a href=${addressOf(element)}>${t('partOf', { element })}</a></p>` : nothing}
-            ${this.app.session.may('read', name)
-                ? this.#visible(this.app.properties.get(name))
-                : html`<p class="note">${t('notVisibleHint')}</p>
-                      ${this.#declared()}`}`;
+            ${
+                this.app.session.may('read', name)
+                    ? this.#visible(this.app.properties.get(name))
+                    : html`<p class="note">${t('notVisibleHint')}</p>
+                          ${this.#declared()}`
+            }`;
     }
 
     /** All places that declare the property. */
@@ -187,31 +189,44 @@ export class PropertyView extends Part {
         return html`${this.#applied(name, shown)}
         ${meant ? html`<p class="conflict">${visible(t('didYouMean', { name: profiled(meant)[1] }))}</p>` : nothing}
         ${failures.render(failures.of(name))} ${this.#variants(shown)}
-        ${property.revision === 0
-            ? html`<p class="muted">${t(shown.stored.revision === 0 && !choice.isShared ? 'notSetHint' : 'notSetFor')}</p>`
-            : html`${isUsed || choice.isShared
-                      ? nothing
-                      : html`<p class="unused">
-                            ${t('storedNotUsed', { what: ownName(this.app.session) })} ${value(property.value, property.masked)}
-                        </p>`}
-                  <p class="muted">
-                      ${property.modifiedBy
-                          ? t(this.#history[0]?.byLeader ? 'changedAsPlanned' : 'changedBy', { by: property.modifiedBy })
-                          : t('changed')}
-                      ${time(property.modifiedAt)}${reason(property.comment)}
-                  </p>
-                  ${isUsed && deployed && !isEnding
-                      ? html`<p class="muted">
-                            ${t('replaces')} ${value(deployed.value ?? null, deployed.masked, 'aHiddenValue')}
-                            ${deployed.source === STORE ? '' : t('from', { source: sourceName(deployed.source ?? '') })}
-                        </p>`
-                      : nothing}`}
+        ${
+            property.revision === 0
+                ? html`<p class="muted">${t(shown.stored.revision === 0 && !choice.isShared ? 'notSetHint' : 'notSetFor')}</p>`
+                : html`${
+                          isUsed || choice.isShared
+                              ? nothing
+                              : html`<p class="unused">
+                                    ${t('storedNotUsed', { what: ownName(this.app.session) })}
+                                    ${value(property.value, property.masked)}
+                                </p>`
+                      }
+                      <p class="muted">
+                          ${
+                              property.modifiedBy
+                                  ? t(this.#history[0]?.byLeader ? 'changedAsPlanned' : 'changedBy', {
+                                        by: property.modifiedBy,
+                                    })
+                                  : t('changed')
+                          }
+                          ${time(property.modifiedAt)}${reason(property.comment)}
+                      </p>
+                      ${
+                          isUsed && deployed && !isEnding
+                              ? html`<p class="muted">
+                                    ${t('replaces')} ${value(deployed.value ?? null, deployed.masked, 'aHiddenValue')}
+                                    ${deployed.source === STORE ? '' : t('from', { source: sourceName(deployed.source ?? '') })}
+                                </p>`
+                              : nothing
+                      }`
+        }
         ${this.app.plans.render(name)} ${proposals.section(proposals.of(name))}
         ${frame.mayWrite(name) ? this.#editor(property) : frame.covers(name) ? readOnly(property) : sharedNote(this.app, name)}
         ${this.#declared()}
-        ${property.revision === 0 || !this.#isOfMembers(name)
-            ? nothing
-            : usedOn(name, this.#uses, properties, this.app.drafts.all.has(name))}
+        ${
+            property.revision === 0 || !this.#isOfMembers(name)
+                ? nothing
+                : usedOn(name, this.#uses, properties, this.app.drafts.all.has(name))
+        }
         ${this.#past(name)}`;
     }
 
@@ -271,16 +286,22 @@ export class PropertyView extends Part {
                       const wins = !showsAll && !other && stored.revision > 0 && stored.name === it;
                       return html`<a href=${addressOf(it)} aria-current=${it === this.name ? 'true' : 'false'}>
                           <b>${label}:</b>
-                          ${property.revision === 0
-                              ? t(session.may('read', it) ? 'notSet' : 'notVisible')
-                              : value(property.value, property.masked)}
+                          ${
+                              property.revision === 0
+                                  ? t(session.may('read', it) ? 'notSet' : 'notVisible')
+                                  : value(property.value, property.masked)
+                          }
                           ${wins ? mark : nothing}
-                          ${this.app.properties.planned.has(it)
-                              ? html`<span role="img" aria-label=${t('planned')}>◷</span>`
-                              : nothing}
-                          ${this.app.properties.proposed.has(it)
-                              ? html`<span class="changed">${t('proposed')}</span>`
-                              : nothing}
+                          ${
+                              this.app.properties.planned.has(it)
+                                  ? html`<span role="img" aria-label=${t('planned')}>◷</span>`
+                                  : nothing
+                          }
+                          ${
+                              this.app.properties.proposed.has(it)
+                                  ? html`<span class="changed">${t('proposed')}</span>`
+                                  : nothing
+                          }
                       </a>`;
                   })}
               </nav>`;
@@ -315,27 +336,35 @@ export class PropertyView extends Part {
                 <span class="wrong">${draft?.isInvalid ? html`<span role="alert">${draft.problem}</span>` : nothing}</span>
             </div>
             ${secretField(this.app, property)}
-            ${!draft && property.value && hasHidden(property.value)
-                ? html`<p class="note">${t('hasHidden')} ${value(property.value)}</p>`
-                : nothing}
+            ${
+                !draft && property.value && hasHidden(property.value)
+                    ? html`<p class="note">${t('hasHidden')} ${value(property.value)}</p>`
+                    : nothing
+            }
             ${draft ? changeList([changeOf(draft, this.app)]) : nothing}
             ${draft?.value === null ? html`<p class="note">${t(this.#afterRemoval(name))}</p>` : nothing}
-            ${draft
-                ? whyField(this.app.session.caller.name, draft.comment, (comment) => drafts.explain(name, comment))
-                : nothing}
+            ${
+                draft
+                    ? whyField(this.app.session.caller.name, draft.comment, (comment) => drafts.explain(name, comment))
+                    : nothing
+            }
             <footer>
-                ${draft
-                    ? html`<button type="button" @click=${() => drafts.discard([name])}>${t('discard')}</button>`
-                    : property.revision > 0
-                      ? html`<button type="button" class="danger" @click=${() => this.#edit(name, null)}>
-                            ${t('remove')}
-                        </button>`
-                      : nothing}
-                ${draft && !isAsking
-                    ? html`<button type="button" ?disabled=${!canSave} @click=${() => this.app.reviewDrafts([draft])}>
-                          ${t('saveOptions')}
-                      </button>`
-                    : nothing}
+                ${
+                    draft
+                        ? html`<button type="button" @click=${() => drafts.discard([name])}>${t('discard')}</button>`
+                        : property.revision > 0
+                          ? html`<button type="button" class="danger" @click=${() => this.#edit(name, null)}>
+                                ${t('remove')}
+                            </button>`
+                          : nothing
+                }
+                ${
+                    draft && !isAsking
+                        ? html`<button type="button" ?disabled=${!canSave} @click=${() => this.app.reviewDrafts([draft])}>
+                              ${t('saveOptions')}
+                          </button>`
+                        : nothing
+                }
                 <button class="primary" ?disabled=${!canSave}>
                     ${t(isAsking ? 'saveAfterTrial' : draft?.needsApproval ? 'propose' : 'save')}
                 </button>
@@ -382,22 +411,26 @@ export class PropertyView extends Part {
         }
         const isNew = properties.get(name).revision === 0;
         return html`<h3>${t('declared')}</h3>
-            ${declarations.length
-                ? html`<dl>
-                      <dt>${t('allowed')}</dt>
-                      <dd>${allowed(declarations)}</dd>
-                      ${properties.isUsed(name)
-                          ? html`<dt>${t('takesEffect')}</dt>
-                                <dd>${t(`effect.${soonestEffect(declarations)}`)}</dd>`
-                          : nothing}
-                      <dt>${t('declaredBy')}</dt>
-                      <dd>
-                          ${declarations.map(
-                              (it) => html`<code translate="no" title=${it.declaredBy}>${place(it.declaredBy)}</code> `,
-                          )}
-                      </dd>
-                  </dl>`
-                : html`<p class=${isNew ? 'note' : 'muted'}>${t(isNew ? 'undeclaredNew' : 'undeclared')}</p>`}`;
+            ${
+                declarations.length
+                    ? html`<dl>
+                          <dt>${t('allowed')}</dt>
+                          <dd>${allowed(declarations)}</dd>
+                          ${
+                              properties.isUsed(name)
+                                  ? html`<dt>${t('takesEffect')}</dt>
+                                        <dd>${t(`effect.${soonestEffect(declarations)}`)}</dd>`
+                                  : nothing
+                          }
+                          <dt>${t('declaredBy')}</dt>
+                          <dd>
+                              ${declarations.map(
+                                  (it) => html`<code translate="no" title=${it.declaredBy}>${place(it.declaredBy)}</code> `,
+                              )}
+                          </dd>
+                      </dl>`
+                    : html`<p class=${isNew ? 'note' : 'muted'}>${t(isNew ? 'undeclaredNew' : 'undeclared')}</p>`
+            }`;
     }
 
     /** @param {string} name */

@@ -18,9 +18,11 @@ export function sharedNote({ choice, frame, session }, name) {
     return html`<div class="note">
         <p>${t('isSharedValue')}</p>
         <p class="actions">
-            ${frame.mayWrite(own)
-                ? html`<a href=${addressOf(own)}>${visible(t('changeOwn', { application: choice.name }))}</a>`
-                : nothing}
+            ${
+                frame.mayWrite(own)
+                    ? html`<a href=${addressOf(own)}>${visible(t('changeOwn', { application: choice.name }))}</a>`
+                    : nothing
+            }
             ${session.may('write', name) ? html`<a href=${addressOf(name, SHARED)}>${t('changeShared')}</a>` : nothing}
         </p>
     </div>`;

@@ -120,9 +120,11 @@ export class RestartDialog extends Part {
                 <div role="status">${progress(restart)}</div>
                 ${problem(restart.problem)} ${step?.failedStart ? this.#failure(step.failedStart) : nothing}
                 ${asked && isRejecting ? html`<p class="conflict">${t('repairFirst')}</p>` : nothing}
-                ${restart.isOnlyMember && step?.state !== 'done'
-                    ? html`<p class="conflict">${t('restart.wayBack')}</p>`
-                    : nothing}
+                ${
+                    restart.isOnlyMember && step?.state !== 'done'
+                        ? html`<p class="conflict">${t('restart.wayBack')}</p>`
+                        : nothing
+                }
                 ${asked && needsConsent(restart) ? this.#consent(restart) : nothing}
                 ${asked || phase === 'running' ? html`<p class="note">${t('restart.keepOpen')}</p>` : nothing}
                 <footer>

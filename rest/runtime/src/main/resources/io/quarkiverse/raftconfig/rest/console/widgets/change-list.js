@@ -40,9 +40,11 @@ export function plan({ kind, value: text, masked, at, until }, deployed) {
     const begin = dateTime(at);
     const isRemoval = text === null && !masked;
     const next = !isRemoval ? { value: text, masked } : kind === 'END' ? deployed : undefined;
-    return html`${next
-        ? html`${t(`plan.${kind}`, { at: begin })} ${value(next.value ?? null, next.masked)}`
-        : t('planRemoves', { at: begin })}
+    return html`${
+        next
+            ? html`${t(`plan.${kind}`, { at: begin })} ${value(next.value ?? null, next.masked)}`
+            : t('planRemoves', { at: begin })
+    }
     ${until ? t('planUntil', { until: dateTime(until) }) : nothing}`;
 }
 
@@ -69,14 +71,16 @@ function list(changes, max, asLine) {
     const open = (/** @type {any} */ { target }) => target.open && render(left.map(asLine), target.querySelector('ul'));
     return html`<ul class="changes">
         ${sorted(changes).slice(0, max).map(asLine)}
-        ${left.length
-            ? html`<li>
-                  <details @toggle=${open}>
-                      <summary class="muted">${t('more', { n: left.length })}</summary>
-                      <ul class="changes"></ul>
-                  </details>
-              </li>`
-            : nothing}
+        ${
+            left.length
+                ? html`<li>
+                      <details @toggle=${open}>
+                          <summary class="muted">${t('more', { n: left.length })}</summary>
+                          <ul class="changes"></ul>
+                      </details>
+                  </li>`
+                : nothing
+        }
     </ul>`;
 }
 
