@@ -47,7 +47,7 @@
     </modules>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
         <test.log-manager>org.jboss.logmanager.LogManager</test.log-manager>
@@ -69,31 +69,32 @@
         <!-- Outside the Quarkus BOM. -->
         <mapdb.version>3.1.0</mapdb.version>
         <eclipse-collections.version>13.0.0</eclipse-collections.version>
-        <pcollections.version>4.0.2</pcollections.version>
-        <openfeature.version>1.22.0</openfeature.version>
-        <semver4j.version>5.8.0</semver4j.version>
-        <jspecify.version>1.0.0</jspecify.version>
-        <assertj.version>3.27.6</assertj.version>
-        <archunit.version>1.4.1</archunit.version>
+        <pcollections.version>5.0.0</pcollections.version>
+        <openfeature.version>1.23.0</openfeature.version>
+        <semver4j.version>6.0.0</semver4j.version>
+        <jspecify.version>1.0.1</jspecify.version>
+        <assertj.version>3.27.7</assertj.version>
+        <archunit.version>1.5.1</archunit.version>
         <!-- The library of the web console, in JavaScript. -->
         <lit-html.version>3.3.3</lit-html.version>
 
         <!-- Build tools. -->
-        <errorprone.version>2.42.0</errorprone.version>
-        <nullaway.version>0.12.10</nullaway.version>
+        <errorprone.version>2.54.0</errorprone.version>
+        <nullaway.version>0.14.4</nullaway.version>
         <jboss-logging-processor.version>3.0.4.Final</jboss-logging-processor.version>
-        <quarkus-ide-config.version>3.27.0</quarkus-ide-config.version>
-        <surefire-plugin.version>3.5.3</surefire-plugin.version>
+        <quarkus-ide-config.version>3.40.1</quarkus-ide-config.version>
+        <surefire-plugin.version>3.7.0</surefire-plugin.version>
         <shade-plugin.version>3.6.2</shade-plugin.version>
-        <exec-plugin.version>3.6.2</exec-plugin.version>
+        <exec-plugin.version>3.8.1</exec-plugin.version>
         <format.goal>format</format.goal>
         <impsort.goal>sort</impsort.goal>
         <!-- Tests of Quarkus run code once, in new class loaders: to optimize and to verify it would take more time than it saves.
              Without the optimizing compiler, the JVM has a code cache of only 48 MB, which these tests would fill again and again.
              The same holds for Maven itself, see .mvn/jvm.config. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms600m -Xmn300m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
-        <!-- NullAway checks the main sources in each build. With -Perror-prone, Error Prone runs its default checks too, on all sources. -->
-        <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingSummary:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir</errorprone.options>
+        <!-- NullAway checks the main sources in each build. With -Perror-prone, Error Prone runs its default checks too, on all sources.
+             IfChainToSwitch is off: it also suggests a switch for a value that may be null, which would throw. -->
+        <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*sources/.* -Xep:MissingSummary:OFF -Xep:IfChainToSwitch:OFF -Xep:DefaultLocale:ERROR -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.inject.Inject,org.eclipse.microprofile.config.inject.ConfigProperty,org.junit.jupiter.api.io.TempDir</errorprone.options>
         <errorprone.of-main>-Xplugin:ErrorProne -XepDisableAllChecks ${errorprone.options}</errorprone.of-main>
         <errorprone.of-tests>-XDerrorprone=off</errorprone.of-tests>
         <!-- A test with one of these tags runs in the part of that name (see .ci/part). Not any(): @QuarkusTest has a tag too. -->
@@ -282,11 +283,11 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-resources-plugin</artifactId>
-                    <version>3.3.1</version>
+                    <version>3.5.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-compiler-plugin</artifactId>
-                    <version>3.14.0</version>
+                    <version>3.16.0</version>
                     <configuration>
                         <parameters>true</parameters>
                         <showWarnings>true</showWarnings>
@@ -329,7 +330,7 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-jar-plugin</artifactId>
-                    <version>3.4.2</version>
+                    <version>3.5.1</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-surefire-plugin</artifactId>
@@ -342,25 +343,25 @@
                 </plugin>
                 <plugin>
                     <artifactId>maven-install-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-deploy-plugin</artifactId>
-                    <version>3.1.4</version>
+                    <version>3.2.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-site-plugin</artifactId>
-                    <version>3.21.0</version>
+                    <version>3.22.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
-                    <version>3.8.1</version>
+                    <version>3.11.0</version>
                 </plugin>
                 <plugin>
                     <!-- Shares Ports as a source file, because ./mvnw -pl runtime test would not build a separate module. -->
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>build-helper-maven-plugin</artifactId>
-                    <version>3.6.2</version>
+                    <version>3.9.1</version>
                     <configuration>
                         <sources>
                             <source>${maven.multiModuleProjectDirectory}/integration-tests/src/main/java</source>
@@ -404,12 +405,12 @@
                 <plugin>
                     <!-- The workflow of Quarkiverse expects a tag that is only the version, and pushes it itself. -->
                     <artifactId>maven-release-plugin</artifactId>
-                    <version>3.1.1</version>
+                    <version>3.3.1</version>
                     <configuration>
                         <autoVersionSubmodules>true</autoVersionSubmodules>
                         <tagNameFormat>@{project.version}</tagNameFormat>
                         <pushChanges>false</pushChanges>
-                        <!-- That module has only tests, and needs a later JDK than the one that builds a release. -->
+                        <!-- That module has only tests, for a version of Quarkus that a release does not support. -->
                         <preparationGoals>clean verify -pl !integration-tests/quarkus-4</preparationGoals>
                     </configuration>
                 </plugin>
@@ -418,7 +419,7 @@
         <plugins>
             <plugin>
                 <artifactId>maven-enforcer-plugin</artifactId>
-                <version>3.6.1</version>
+                <version>3.8.0</version>
                 <executions>
                     <execution>
                         <id>enforce</id>
@@ -428,10 +429,10 @@
                         <configuration>
                             <rules>
                                 <requireJavaVersion>
-                                    <version>[17,)</version>
+                                    <version>[25,)</version>
                                 </requireJavaVersion>
                                 <requireMavenVersion>
-                                    <version>[3.9,)</version>
+                                    <version>[3.10,)</version>
                                     <message>Build with the wrapper: ./mvnw</message>
                                 </requireMavenVersion>
                                 <requirePluginVersions/>
@@ -443,7 +444,7 @@
             <plugin>
                 <groupId>net.revelc.code.formatter</groupId>
                 <artifactId>formatter-maven-plugin</artifactId>
-                <version>2.27.0</version>
+                <version>2.29.0</version>
                 <dependencies>
                     <dependency>
                         <groupId>io.quarkus</groupId>
@@ -473,6 +474,14 @@
                 <groupId>net.revelc.code</groupId>
                 <artifactId>impsort-maven-plugin</artifactId>
                 <version>1.13.0</version>
+                <dependencies>
+                    <dependency>
+                        <!-- The plugin's own version can't parse Java 25. -->
+                        <groupId>com.github.javaparser</groupId>
+                        <artifactId>javaparser-core</artifactId>
+                        <version>3.29.0</version>
+                    </dependency>
+                </dependencies>
                 <configuration>
                     <groups>java.,javax.,jakarta.,org.,com.</groups>
                     <staticGroups>*</staticGroups>
@@ -761,7 +770,7 @@
                 <plugins>
                     <plugin>
                         <artifactId>maven-source-plugin</artifactId>
-                        <version>3.3.1</version>
+                        <version>3.5.0</version>
                         <executions>
                             <execution>
                                 <id>attach-sources</id>

@@ -29,7 +29,7 @@
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>
             <!-- The version in the BOM of Quarkus has advisories: see SECURITY.md. -->
-            <version>2.21.9</version>
+            <version>2.23.1</version>
             <optional>true</optional>
         </dependency>
         <dependency>

@@ -39,7 +39,7 @@
         <jazzer.version>0.30.0</jazzer.version>
         <jmh.version>1.37</jmh.version>
         <keycloak.version>26.7.3</keycloak.version>
-        <playwright.version>1.64.0</playwright.version>
+        <playwright.version>1.66.1</playwright.version>
         <standardwebhooks.version>1.3.0</standardwebhooks.version>
     </properties>
 
@@ -122,10 +122,6 @@
                         </execution>
                     </executions>
                 </plugin>
-                <plugin>
-                    <artifactId>maven-toolchains-plugin</artifactId>
-                    <version>3.2.0</version>
-                </plugin>
             </plugins>
         </pluginManagement>
     </build>
@@ -164,7 +160,7 @@
             </modules>
         </profile>
         <profile>
-            <!-- Only for the part of the same name, because it needs Java 21. -->
+            <!-- Only for the part of the same name, because it needs the libraries of Quarkus 4. -->
             <id>quarkus-4</id>
             <modules>
                 <module>quarkus-4</module>

@@ -5,22 +5,13 @@
 #
 # The application needs quarkus-raft-config-embedded or -client, which have the health checks. In its directory:
 #   ./mvnw package -Dquarkus.package.jar.type=aot-jar
-#   docker build -f Dockerfile -t shop .                         with Java 17
-#   docker build -f Dockerfile -t shop --build-arg JAVA=25 .     with Java 25
+#   docker build -f Dockerfile -t shop .
 # With quarkus.http.root-path=/shop, add --build-arg ROOT_PATH=/shop. Without it, the archive lacks the classes of writes.
-ARG JAVA=17
-
+FROM registry.access.redhat.com/ubi9/openjdk-25-runtime:1.24
 # Without UseCompressedOops, the size of pointers depends on the memory of the machine, and the JVM ignores an archive with another.
-FROM registry.access.redhat.com/ubi9/openjdk-17-runtime:1.24 AS java-17
-ENV SAME_JVM="-XX:+UseCompressedOops"
-ENV MAKE_ARCHIVE="-XX:ArchiveClassesAtExit=/deployments/app.jsa -Xlog:cds=error" USE_ARCHIVE="-XX:SharedArchiveFile=/deployments/app.jsa"
-
-FROM registry.access.redhat.com/ubi9/openjdk-25-runtime:1.24 AS java-25
 # Before Java 25.0.5, cached machine code can crash on another processor than that of the build (JDK-8388703).
 ENV SAME_JVM="-XX:+UseCompressedOops -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching"
 ENV MAKE_ARCHIVE="-XX:AOTCacheOutput=/deployments/app.aot -Xlog:aot=error" USE_ARCHIVE="-XX:AOTCache=/deployments/app.aot"
-
-FROM java-${JAVA}
 ARG ROOT_PATH=""
 USER 185
 COPY --chown=185 target/quarkus-app/ /deployments/

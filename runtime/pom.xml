@@ -21,7 +21,7 @@
         <!-- For the profiles that measure the tests. -->
         <pitest.version>1.30.2</pitest.version>
         <pitest-junit5.version>1.2.3</pitest-junit5.version>
-        <jacoco.version>0.8.15</jacoco.version>
+        <jacoco.version>0.8.16</jacoco.version>
     </properties>
 
     <dependencies>
@@ -392,10 +392,14 @@
                                     <version>${smallrye-common-of-quarkus-4.version}</version>
                                 </artifactItem>
                                 <artifactItem>
-                                    <!-- For BeanCreator, which both versions have. The jar of Quarkus 4 needs Java 21. -->
                                     <groupId>io.quarkus.arc</groupId>
                                     <artifactId>arc</artifactId>
-                                    <version>${quarkus.version}</version>
+                                    <version>${quarkus-4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.quarkus</groupId>
+                                    <artifactId>quarkus-arc</artifactId>
+                                    <version>${quarkus-4.version}</version>
                                 </artifactItem>
                             </artifactItems>
                         </configuration>
@@ -444,7 +448,7 @@
                             </compileSourceRoots>
                             <compilerArgs combine.children="append">
                                 <arg>-classpath</arg>
-                                <arg>${project.build.outputDirectory}${path.separator}${quarkus-4.directory}/vertx-core.jar${path.separator}${quarkus-4.directory}/netty-transport.jar${path.separator}${quarkus-4.directory}/netty-resolver.jar${path.separator}${quarkus-4.directory}/netty-common.jar${path.separator}${quarkus-4.directory}/smallrye-config-core.jar${path.separator}${quarkus-4.directory}/smallrye-common-expression.jar${path.separator}${quarkus-4.directory}/arc.jar</arg>
+                                <arg>${project.build.outputDirectory}${path.separator}${quarkus-4.directory}/vertx-core.jar${path.separator}${quarkus-4.directory}/netty-transport.jar${path.separator}${quarkus-4.directory}/netty-resolver.jar${path.separator}${quarkus-4.directory}/netty-common.jar${path.separator}${quarkus-4.directory}/smallrye-config-core.jar${path.separator}${quarkus-4.directory}/smallrye-common-expression.jar${path.separator}${quarkus-4.directory}/arc.jar${path.separator}${quarkus-4.directory}/quarkus-arc.jar</arg>
                             </compilerArgs>
                         </configuration>
                     </execution>

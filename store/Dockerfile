@@ -1,7 +1,7 @@
 # The image of the store, for k8s/store. It also has the command raft-config. In the root of the repository:
 #   ./mvnw package -Dquickly -pl store -am
 #   docker build -t registry.example.com/raft-config:1 store
-FROM registry.access.redhat.com/ubi9/openjdk-17-runtime:1.24
+FROM registry.access.redhat.com/ubi9/openjdk-25-runtime:1.24
 USER 185
 COPY --chown=185 target/quarkus-app/ /deployments/
 COPY --chown=185 jvm.options archive-classes /deployments/

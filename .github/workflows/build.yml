@@ -65,10 +65,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one builds. The tests for Quarkus 4 need the other.
-          java-version: |
-            25
-            17
+          java-version: 25
           cache: maven
       - if: contains(matrix.part, 'update')
         uses: actions/cache@v5
@@ -111,7 +108,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - name: Build the image of the store
         run: |
           ./mvnw -B package -Dquickly -pl store -am

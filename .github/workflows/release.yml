@@ -55,7 +55,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - uses: graalvm/setup-graalvm@v1
         with: { distribution: graalvm-community, java-version: 25, set-java-home: false }
       - run: .ci/release "$GITHUB_REF_NAME" target/release -Dgpg.skip -Dnative
@@ -78,7 +78,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - run: ./mvnw -B package -Dquickly -pl store -am
       - name: Build and push the image of the store
         run: |

@@ -8,7 +8,7 @@
     <packaging>quarkus</packaging>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>25</maven.compiler.release>
         <maven.compiler.parameters>true</maven.compiler.parameters>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <quarkus.version>3.33.2</quarkus.version>
@@ -68,11 +68,11 @@
             </plugin>
             <plugin>
                 <artifactId>maven-compiler-plugin</artifactId>
-                <version>3.14.0</version>
+                <version>3.16.0</version>
             </plugin>
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <version>3.5.3</version>
+                <version>3.7.0</version>
                 <configuration>
                     <systemPropertyVariables>
                         <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
@@ -84,7 +84,7 @@
 
     <profiles>
         <profile>
-            <!-- With Java 25 or later, ./mvnw verify -Parchive writes an archive of classes, with which the service starts faster. -->
+            <!-- ./mvnw verify -Parchive writes an archive of classes, with which the service starts faster. -->
             <id>archive</id>
             <properties>
                 <quarkus.package.jar.aot.enabled>true</quarkus.package.jar.aot.enabled>
@@ -94,7 +94,7 @@
                 <plugins>
                     <plugin>
                         <artifactId>maven-failsafe-plugin</artifactId>
-                        <version>3.5.3</version>
+                        <version>3.7.0</version>
                         <executions>
                             <execution>
                                 <goals>

@@ -6,7 +6,7 @@
     <parent>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-starter-parent</artifactId>
-        <version>4.1.3</version>
+        <version>4.2.1</version>
         <relativePath/>
     </parent>
     <groupId>io.quarkiverse.raftconfig</groupId>
@@ -16,7 +16,7 @@
     <description>An application of Spring Boot that reads the configuration of the shop. Only the profile "other-applications" builds it</description>
 
     <properties>
-        <java.version>17</java.version>
+        <java.version>25</java.version>
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
     </properties>
@@ -26,7 +26,7 @@
             <dependency>
                 <groupId>org.springframework.cloud</groupId>
                 <artifactId>spring-cloud-dependencies</artifactId>
-                <version>2025.1.5</version>
+                <version>2026.0.1</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>

@@ -101,7 +101,7 @@ public final class MemberFleet implements Fleet, MessageReceiver {
             applications.announced(from, report);
             return CompletableFuture.completedFuture(message);
         } else if (frame instanceof FeedFrame.Starts starts) {
-            var unused = applications.starts().add(starts.others());
+            var _ = applications.starts().add(starts.others());
             return CompletableFuture.completedFuture(FeedFrameCodec.encode(FeedFrame.Starts.EMPTY));
         } else if (frame instanceof FeedFrame.Census) {
             return applications.census().thenApply(FeedFrameCodec::encode);
@@ -182,7 +182,7 @@ public final class MemberFleet implements Fleet, MessageReceiver {
         followers = direct;
         direct.onNewBuilds(applications::announce);
         direct.onStarts(starts -> {
-            var unused = applications.starts().add(starts);
+            var _ = applications.starts().add(starts);
         });
     }
 }

@@ -99,15 +99,15 @@ public final class Founding {
         this.now = now;
         FoundingRecord keptBefore = kept;
         found = false;
-        if (input instanceof FoundingInput.Received received) {
-            handle(received.from(), received.message());
-        } else if (input instanceof FoundingInput.Connected connected) {
-            onConnected(connected);
-        } else if (input instanceof FoundingInput.Joined) {
-            blank = false;
-            phase = Phase.NOTHING;
-        } else if (!(input instanceof FoundingInput.TimePassed)) {
-            throw new AssertionError("unhandled input: " + input);
+        switch (input) {
+            case FoundingInput.Received received -> handle(received.from(), received.message());
+            case FoundingInput.Connected connected -> onConnected(connected);
+            case FoundingInput.Joined _ -> {
+                blank = false;
+                phase = Phase.NOTHING;
+            }
+            case FoundingInput.TimePassed _ -> {
+            }
         }
         afterInput();
         List<FoundingEffects.Outgoing> toSend = send;

@@ -146,32 +146,25 @@ public final class RaftCore {
     }
 
     private void handle(Input input) {
-        if (input instanceof Input.Received received) {
-            if (received.message().to().equals(state.self)) {
-                handle(received.message());
-            } else {
-                state.reject(received.message(), "it is for " + received.message().to() + ", and this is " + state.self);
+        switch (input) {
+            case Input.Received received -> {
+                if (received.message().to().equals(state.self)) {
+                    handle(received.message());
+                } else {
+                    state.reject(received.message(), "it is for " + received.message().to() + ", and this is " + state.self);
+                }
             }
-        } else if (input instanceof Input.Propose propose) {
-            role.onPropose(propose);
-        } else if (input instanceof Input.Persisted persisted) {
-            onPersisted(persisted);
-        } else if (input instanceof Input.Read read) {
-            role.onRead(read);
-        } else if (input instanceof Input.ChangeMembership request) {
-            role.onChangeMembership(request);
-        } else if (input instanceof Input.Transfer request) {
-            role.onTransfer(request);
-        } else if (input instanceof Input.Unreachable unreachable) {
-            become(role.onUnreachable(unreachable.peer()));
-        } else if (input instanceof Input.Snapshotted snapshotted) {
-            state.snapshotted(snapshotted.point(), snapshotted.sizeBytes());
-        } else if (input instanceof Input.SnapshotReceived received) {
-            onSnapshotReceived(received);
-        } else if (input instanceof Input.SnapshotSent sent) {
-            role.onSnapshotSent(sent);
-        } else if (!(input instanceof Input.TimePassed)) {
-            throw new AssertionError("unhandled input: " + input);
+            case Input.Propose propose -> role.onPropose(propose);
+            case Input.Persisted persisted -> onPersisted(persisted);
+            case Input.Read read -> role.onRead(read);
+            case Input.ChangeMembership request -> role.onChangeMembership(request);
+            case Input.Transfer request -> role.onTransfer(request);
+            case Input.Unreachable unreachable -> become(role.onUnreachable(unreachable.peer()));
+            case Input.Snapshotted snapshotted -> state.snapshotted(snapshotted.point(), snapshotted.sizeBytes());
+            case Input.SnapshotReceived received -> onSnapshotReceived(received);
+            case Input.SnapshotSent sent -> role.onSnapshotSent(sent);
+            case Input.TimePassed _ -> {
+            }
         }
     }
 

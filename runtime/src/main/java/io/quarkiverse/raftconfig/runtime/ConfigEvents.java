@@ -75,7 +75,7 @@ public class ConfigEvents {
             }
         };
         Consumer<StateWithTrial> afterParts = state -> {
-            var unused = start.configParts().components().update(state)
+            var _ = start.configParts().components().update(state)
                     .whenComplete((nothing, failure) -> changes.forEach(it -> it.update(state)));
         };
         provider.afterEachChange(afterParts);

@@ -4,6 +4,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.quarkus.arc.BeanCreator;
+import io.quarkus.arc.runtime.ConfigPropertyCreator;
 import io.smallrye.common.expression.Expression;
 import io.smallrye.common.expression.Expression.Flag;
 import io.smallrye.config.ConfigMappingInterface;
@@ -67,15 +68,8 @@ public final class Quarkus4Compat implements QuarkusCompat {
         return false;
     }
 
-    /** Found by its name, because the compiler of Java 17 can't read the classes of Quarkus 4 itself. */
     @Override
-    @SuppressWarnings("unchecked")
     public BeanCreator<Object> propertyCreator() {
-        try {
-            return Class.forName("io.quarkus.arc.runtime.ConfigPropertyCreator").asSubclass(BeanCreator.class)
-                    .getConstructor().newInstance();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("This version of quarkus-raft-config does not support this version of Quarkus", e);
-        }
+        return new ConfigPropertyCreator();
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Java 17 has no switch over types that the compiler would check: everything that may happen is given to every role. */
+/** The compiler does not check that each role can take each input and message, so all are given to every role. */
 class NothingForgottenTest {
     static Stream<Class<?>> inputs() {
         return Stream.of(Input.class.getPermittedSubclasses());

@@ -80,7 +80,7 @@ final class SeedSearch {
         tooHard += result.checked() ? 0 : 1;
         result.scenes().forEach((scene, count) -> scenes.merge(scene, (long) count, Long::sum));
         for (Scene scene : result.scenes().keySet()) {
-            SortedSet<Long> first = firstSeeds.computeIfAbsent(scene, unused -> new TreeSet<>());
+            SortedSet<Long> first = firstSeeds.computeIfAbsent(scene, _ -> new TreeSet<>());
             first.add(seed);
             if (first.size() > LISTED_SEEDS_MAX) {
                 first.remove(first.last());

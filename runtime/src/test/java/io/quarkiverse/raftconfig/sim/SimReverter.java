@@ -64,6 +64,7 @@ final class SimReverter {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void ask(RaftNode node) {
         StampedCommand again = keyed;
         StampedCommand command = again != null && random.nextInt(4) == 0 ? again : drawn();
@@ -75,6 +76,7 @@ final class SimReverter {
                 .whenComplete((outcome, failure) -> simulation.time().schedule(0, () -> answered(command, outcome)));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void answered(StampedCommand command, @Nullable Outcome outcome) {
         if (outcome instanceof Outcome.Applied applied && !applied.succeeded()) {
             simulation.scenes().count(Scene.COMPARE_FAILED);

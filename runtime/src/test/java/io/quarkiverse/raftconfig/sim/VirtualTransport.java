@@ -92,6 +92,7 @@ public abstract class VirtualTransport<E extends VirtualTransport<E>> implements
         connectAll();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     public final void connectAll() {
         if (self == null) {
             return;

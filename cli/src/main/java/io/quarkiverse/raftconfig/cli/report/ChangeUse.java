@@ -57,7 +57,7 @@ public final class ChangeUse {
                 }
             }
         }
-        return doubts;
+        return List.copyOf(doubts);
     }
 
     /**

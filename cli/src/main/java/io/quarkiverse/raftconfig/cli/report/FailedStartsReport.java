@@ -118,7 +118,7 @@ public final class FailedStartsReport {
         if (changes.size() > CHANGES_MAX || !good.isTrue("complete")) {
             lines.add("Not all changes since " + revision + " can be shown here. See the history.");
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static String notes(Json change) {

@@ -79,7 +79,7 @@ public final class ApplicationCode {
 
     /** {@code name}, and the types that it extends or implements. Those above the type of a library are not known. */
     Set<String> withSupertypes(String name) {
-        return supertypes.computeIfAbsent(name, unused -> MethodFlow.closure(Stream.of(name),
+        return supertypes.computeIfAbsent(name, _ -> MethodFlow.closure(Stream.of(name),
                 it -> Stream.ofNullable(type(it))
                         .flatMap(type -> Stream.concat(Stream.ofNullable(type.superName()), type.interfaceNames().stream()))
                         .map(supertype -> supertype.toString('/'))));

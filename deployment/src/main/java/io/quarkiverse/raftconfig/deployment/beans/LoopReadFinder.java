@@ -103,6 +103,7 @@ final class LoopReadFinder {
         return twice;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Set<String> readTwice(MethodFlow method, boolean isSteady,
             Function<AbstractInsnNode, Set<AbstractInsnNode>> later) {
         Map<AbstractInsnNode, Set<String>> reads = new HashMap<>();
@@ -136,6 +137,7 @@ final class LoopReadFinder {
     }
 
     /** The numbers that {@code step} itself reads. */
+    @SuppressWarnings("ReferenceEquality")
     private Stream<String> names(Step step) {
         if (step.isSteady) {
             return Stream.empty();

@@ -342,7 +342,7 @@ final class ReloadSafetyAnalyzer {
     }
 
     private ClassNode read(String name) {
-        return classes.computeIfAbsent(name, unused -> {
+        return classes.computeIfAbsent(name, _ -> {
             try (InputStream file = loader.getResourceAsStream(name + ".class")) {
                 ClassNode type = new ClassNode();
                 new ClassReader(file).accept(type, ClassReader.SKIP_DEBUG);

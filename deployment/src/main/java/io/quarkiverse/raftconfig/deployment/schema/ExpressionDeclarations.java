@@ -104,7 +104,7 @@ final class ExpressionDeclarations {
                         .forEach(it -> declarations.add(getsNewValues && !live ? it.with(DeclarationTrait.MADE_LIVE) : it));
             }
         }
-        return declarations;
+        return List.copyOf(declarations);
     }
 
     /** {@code 10m} for <code>every = "${sync.every:10m}"</code>; null if there is none, or if it is an expression. */

@@ -126,7 +126,7 @@ final class InjectedDeclarations {
             addTrait(all, DeclarationTrait.MADE_LIVE, live && !points.isAskedFor(point) && !points.isOfRequests(point));
             addTrait(all, DeclarationTrait.LIFETIME_UNKNOWN, !live && points.hasUnknownLifetime(point));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     private static void addTrait(List<PropertyDeclaration> declarations, DeclarationTrait trait, boolean applies) {

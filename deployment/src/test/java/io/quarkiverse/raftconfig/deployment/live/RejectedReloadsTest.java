@@ -58,7 +58,7 @@ class RejectedReloadsTest {
             chance = 0.6;
             for (int fee = 1; fee <= 12; fee++) {
                 store.put("fee", "" + fee);
-                var unused = updates.catchUp();
+                var _ = updates.catchUp();
                 runTasks(random.nextInt(5));
             }
             chance = 1;

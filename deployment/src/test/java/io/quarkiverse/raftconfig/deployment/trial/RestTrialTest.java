@@ -148,7 +148,7 @@ class RestTrialTest extends TrialsWithTraffic {
         HttpClient client = HttpClient.newBuilder().version(version).build();
         assertThat(client.send(request(path).build(), BodyHandlers.discarding()).version()).isEqualTo(version);
         traffic(number -> {
-            var unused = client.sendAsync(request(path).build(), BodyHandlers.discarding());
+            var _ = client.sendAsync(request(path).build(), BodyHandlers.discarding());
         });
 
         assertThatFailuresAreFoundOn("GET " + path);
@@ -165,7 +165,7 @@ class RestTrialTest extends TrialsWithTraffic {
     @Test
     void aStreamThatItsClientLeavesIsNeitherAFailureNorASuccess() {
         traffic(number -> {
-            var unused = http.sendAsync(request("/events").build(), BodyHandlers.ofInputStream()).thenAccept(response -> {
+            var _ = http.sendAsync(request("/events").build(), BodyHandlers.ofInputStream()).thenAccept(response -> {
                 try {
                     response.body().close();
                 } catch (IOException e) {

@@ -88,7 +88,7 @@ abstract class TrialsWithTraffic {
     /** Makes 50 calls a second until the test ends. {@code call} gets their numbers, and must not wait. */
     void traffic(IntConsumer call) {
         AtomicInteger calls = new AtomicInteger();
-        var unused = customers.scheduleWithFixedDelay(() -> call.accept(calls.incrementAndGet()), 0, 20, TimeUnit.MILLISECONDS);
+        var _ = customers.scheduleWithFixedDelay(() -> call.accept(calls.incrementAndGet()), 0, 20, TimeUnit.MILLISECONDS);
     }
 
     static int httpPort() {
@@ -100,7 +100,7 @@ abstract class TrialsWithTraffic {
     }
 
     void send(HttpRequest.Builder request) {
-        var unused = http.sendAsync(request.build(), BodyHandlers.discarding());
+        var _ = http.sendAsync(request.build(), BodyHandlers.discarding());
     }
 
     AbstractThrowableAssert<?, ? extends Throwable> assertThatTrial(String divisor, WriteOptions options) {

@@ -18,8 +18,6 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
 final class Archive {
     private static final int WRITES = 300;
     private static final long EXIT_TIMEOUT_SECONDS = 180;
-    /** JEP 514. */
-    private static final boolean HAS_AOT_CACHE = Runtime.version().feature() >= 25;
 
     private Archive() {
     }
@@ -28,12 +26,12 @@ final class Archive {
     static List<String> make(Path jar, Path directory, List<String> jvm) {
         try {
             Path home = Files.createTempDirectory(Files.createDirectories(directory), "archive").toAbsolutePath();
-            Path archive = home.resolve(HAS_AOT_CACHE ? "app.aot" : "app.jsa");
-            record(jar, home, with(jvm, HAS_AOT_CACHE ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=", archive));
+            Path archive = home.resolve("app.aot");
+            record(jar, home, with(jvm, "-XX:AOTCacheOutput=", archive));
             if (!Files.isRegularFile(archive)) {
                 throw new IllegalStateException(jar + " has not written " + archive);
             }
-            return with(jvm, HAS_AOT_CACHE ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=", archive);
+            return with(jvm, "-XX:AOTCache=", archive);
         } catch (IOException e) {
             throw new UncheckedIOException("could not make an archive for " + jar, e);
         }

@@ -52,7 +52,7 @@ final class Gaps implements AutoCloseable {
                 int leader = subject.leader();
                 measure(writes, "kill -9 of the leader", () -> {
                     subject.kill(leader);
-                    ready.remove((Integer) leader);
+                    ready.remove(/* element */ (Integer) leader);
                     Load.pause(AFTERMATH);
                 });
                 start(leader);
@@ -70,7 +70,7 @@ final class Gaps implements AutoCloseable {
             boolean leads = subject.leader() == node;
             measure(writes, leads ? "the leader stops" : "a follower stops", () -> {
                 subject.stop(node);
-                ready.remove((Integer) node);
+                ready.remove(/* element */ (Integer) node);
                 Load.pause(AFTERMATH);
             });
             measure(writes, "a node starts", () -> start(node));

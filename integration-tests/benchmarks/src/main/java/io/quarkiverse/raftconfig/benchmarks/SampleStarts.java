@@ -28,9 +28,7 @@ final class SampleStarts {
     private static final Path SAMPLES = Path.of("integration-tests/benchmarks/target/samples/target").toAbsolutePath();
     private static final int RUNS = 7;
     /** With the second option, the JVM fails if it can't use the archive. */
-    private static final List<String> WITH_ARCHIVE = Runtime.version().feature() >= 25
-            ? List.of("-XX:AOTCache=app.aot", "-XX:AOTMode=on")
-            : List.of("-XX:SharedArchiveFile=app-cds.jsa", "-Xshare:on");
+    private static final List<String> WITH_ARCHIVE = List.of("-XX:AOTCache=app.aot", "-XX:AOTMode=on");
 
     private final Path directory;
     private final PrintStream out;

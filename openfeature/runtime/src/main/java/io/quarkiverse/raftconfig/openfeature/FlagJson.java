@@ -76,7 +76,7 @@ final class FlagJson {
         try {
             JsonElement json = JsonParser.parseReader(reader);
             // This throws if more text follows.
-            var unused = reader.peek();
+            var _ = reader.peek();
             return json;
         } catch (JsonParseException | IOException e) {
             String message = String.valueOf(e.getMessage());

@@ -83,7 +83,7 @@ final class JavaScriptCoercion {
         return values.stream().map(it -> it == null ? "" : text(it)).collect(Collectors.joining(separator));
     }
 
-    /** (Number::toString): the fewest digits that identify the number. Those of Java 17 are sometimes more. */
+    /** (Number::toString): the fewest digits that identify the number. Java prints at least two, as in 4.9E-324. */
     private static String ofNumber(double number) {
         if (!Double.isFinite(number)) {
             return Double.toString(number);

@@ -171,16 +171,13 @@ public class ApiResource {
 
     /** Answers another member that asks for what only the application on this node knows. */
     public Uni<Bytes> answer(PeerRequest.ToApplication question) {
-        if (question instanceof PeerRequest.Effective page) {
-            return Uni.createFrom().item(Bytes.wrap(Json.bytes(effective.page(page))));
-        } else if (question instanceof PeerRequest.Status) {
-            return status.view().map(view -> Bytes.wrap(Json.bytes(view)));
-        } else if (question instanceof PeerRequest.WebhookResults request) {
-            return webhooks.results(request).map(view -> Bytes.wrap(Json.bytes(view)));
-        } else if (question instanceof PeerRequest.TakeSnapshot) {
-            return operations.takeSnapshot(question.timeoutMillis()).map(view -> Bytes.wrap(Json.bytes(view)));
-        }
-        throw new AssertionError("unhandled question: " + question.getClass());
+        return switch (question) {
+            case PeerRequest.Effective page -> Uni.createFrom().item(Bytes.wrap(Json.bytes(effective.page(page))));
+            case PeerRequest.Status _ -> status.view().map(view -> Bytes.wrap(Json.bytes(view)));
+            case PeerRequest.WebhookResults request -> webhooks.results(request).map(view -> Bytes.wrap(Json.bytes(view)));
+            case PeerRequest.TakeSnapshot _ ->
+                operations.takeSnapshot(question.timeoutMillis()).map(view -> Bytes.wrap(Json.bytes(view)));
+        };
     }
 
     /** Makes a dry run, so that the classes for the first write are loaded. */

@@ -70,7 +70,7 @@ public class FirstRestFilter implements ResteasyReactiveContainerRequestFilter {
         CompletionStage<InputStream> body = RestInternals.hasBody(request) ? null : steps.body.get();
         if (body != null) {
             filtered.suspend();
-            var unused = body.thenAccept(bytes -> {
+            var _ = body.thenAccept(bytes -> {
                 filtered.setEntityStream(bytes);
                 filtered.resume();
             });

@@ -130,12 +130,12 @@ final class NodeLifecycle {
         return new RaftCore(self, settings.raft(), from, random, command -> CommandCodec.isReadable(command.toArray()));
     }
 
-    /** As {@link RaftNode#logMillis}. From any thread. */
+    /** The log's time of {@link NodeClock#read}. From any thread. */
     long logMillis() {
         return status().reads(Features.SHOWN_TIMES) ? services.appender().clock().millis() : loop.wallClockMillis();
     }
 
-    /** As {@link RaftNode#knowsLogTime}. From any thread. */
+    /** As {@link NodeClock#knowsLogTime}. From any thread. */
     boolean knowsLogTime() {
         return services.appender().clock().knownMillis() != 0;
     }

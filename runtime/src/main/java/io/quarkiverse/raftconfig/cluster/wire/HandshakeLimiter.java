@@ -80,7 +80,7 @@ public final class HandshakeLimiter {
     public void accept(Channel channel, Runnable protocol) {
         if (stopped) {
             // The pipeline is still empty.
-            var unused = channel.close();
+            var _ = channel.close();
             return;
         }
         if (strangers.size() >= strangersMax) {
@@ -242,7 +242,7 @@ public final class HandshakeLimiter {
         @Override
         public void close(ChannelHandlerContext context, ChannelPromise promise) {
             boolean isToRead = isRejected && channel.isActive();
-            var unused = isToRead && channel instanceof DuplexChannel duplex ? duplex.shutdownOutput(promise)
+            var _ = isToRead && channel instanceof DuplexChannel duplex ? duplex.shutdownOutput(promise)
                     : context.close(promise);
         }
     }
@@ -322,6 +322,6 @@ public final class HandshakeLimiter {
         LOG.debugf("Closed the connection from %s: %s", channel.remoteAddress(), reason);
         // Skip the handlers of HTTP/2, which would first wait for open streams. Nothing has to wait for the result: the channel
         // reports its end itself.
-        var unused = channel.pipeline().firstContext().close();
+        var _ = channel.pipeline().firstContext().close();
     }
 }

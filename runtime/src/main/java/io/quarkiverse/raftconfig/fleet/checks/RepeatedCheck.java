@@ -110,7 +110,7 @@ final class RepeatedCheck {
         CompletableFuture<FeedResponse> inTime = response.toCompletableFuture().copy();
         NodeEventLoop.unlessStopped(() -> {
             NodeEventLoop.Timer timer = loop.schedule(timeoutMillis, () -> inTime.complete(NOT_CHECKED));
-            var unused = inTime.whenComplete((answer, failure) -> timer.cancel());
+            var _ = inTime.whenComplete((answer, failure) -> timer.cancel());
         });
         return inTime;
     }

@@ -114,7 +114,7 @@ public final class RunningApplications implements KnownApplications {
      */
     public void expectFollowers(CompletionStage<Set<String>> caughtUp) {
         expected.portOpened();
-        var unused = caughtUp.thenAccept(profiles -> expected.caughtUp(loop.nowMillis(), profiles.stream()));
+        var _ = caughtUp.thenAccept(profiles -> expected.caughtUp(loop.nowMillis(), profiles.stream()));
     }
 
     public void reportConstraints(BuildConstraints ofOwn) {
@@ -203,10 +203,11 @@ public final class RunningApplications implements KnownApplications {
             FeedFrame.Builds announcement = announcement().ofMember(ownBuild(),
                     !servesFollowers() || expected.hasAny(loop.nowMillis()) ? null
                             : List.copyOf(ApplicationBuild.limited(expectedBuilds().stream())));
-            var unused = messenger.ask(members, FeedFrameCodec.encode(announcement), loop.limits().announceMillis());
+            var _ = messenger.ask(members, FeedFrameCodec.encode(announcement), loop.limits().announceMillis());
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private boolean servesFollowers() {
         return followers.get() != ConnectedFollowers.NONE;
     }

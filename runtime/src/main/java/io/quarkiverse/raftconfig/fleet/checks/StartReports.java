@@ -69,7 +69,7 @@ public final class StartReports {
     synchronized void connected(Set<NodeId> connected) {
         members.keySet().retainAll(connected);
         connected.forEach(member -> members.putIfAbsent(member, new Recipient()));
-        var unused = passOn();
+        var _ = passOn();
     }
 
     /** Sorted by application. */
@@ -118,6 +118,6 @@ public final class StartReports {
 
     private synchronized void retry() {
         isRetryDue = false;
-        var unused = passOn();
+        var _ = passOn();
     }
 }

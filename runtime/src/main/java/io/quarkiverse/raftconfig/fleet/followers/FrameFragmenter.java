@@ -53,7 +53,7 @@ public final class FrameFragmenter {
             packet[0] = (byte) (to < out.size() ? 1 : 0);
             packets.add(packet);
         }
-        return packets;
+        return List.copyOf(packets);
     }
 
     /**

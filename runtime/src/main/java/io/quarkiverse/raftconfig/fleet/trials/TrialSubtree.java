@@ -135,7 +135,7 @@ final class TrialSubtree {
                 next.put(link, sent);
             }
         });
-        return next;
+        return Collections.unmodifiableSortedMap(next);
     }
 
     /**

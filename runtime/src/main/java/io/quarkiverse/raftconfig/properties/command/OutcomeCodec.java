@@ -35,30 +35,21 @@ public final class OutcomeCodec {
     }
 
     private static void write(StateWriter out, Outcome outcome) {
-        if (outcome instanceof Outcome.Applied applied) {
-            out.u8(APPLIED).number(applied.revision()).flag(applied.succeeded()).flag(applied.repeated())
-                    .all(applied.results(), (to, it) -> to.string(it.name()).flag(it.existed())
-                            .optional(it.property(), OutcomeCodec::writeContent));
-        } else if (outcome instanceof Outcome.Mismatch mismatch) {
-            out.u8(MISMATCH).string(mismatch.name()).number(mismatch.currentRevision());
-        } else if (outcome instanceof Outcome.KeyReused) {
-            out.u8(KEY_REUSED);
-        } else if (outcome instanceof Outcome.KeysExhausted) {
-            out.u8(KEYS_EXHAUSTED);
-        } else if (outcome instanceof Outcome.PartTaken) {
-            out.u8(PART_TAKEN);
-        } else if (outcome instanceof Outcome.Restored restored) {
-            out.u8(RESTORED).number(restored.revision());
-        } else if (outcome instanceof Outcome.NotRestored not) {
-            out.u8(NOT_RESTORED).u8(REASONS.indexOf(not.reason()) + 1);
-        } else if (outcome instanceof Outcome.RolledBack done) {
-            out.u8(ROLLED_BACK).number(done.revision()).flag(done.changed()).flag(done.repeated());
-        } else if (outcome instanceof Outcome.Compacted compacted) {
-            out.u8(COMPACTED).number(compacted.oldestRevision());
-        } else if (outcome instanceof Outcome.Forgotten) {
-            out.u8(FORGOTTEN);
-        } else {
-            throw new AssertionError("unhandled outcome: " + outcome);
+        switch (outcome) {
+            case Outcome.Applied applied ->
+                out.u8(APPLIED).number(applied.revision()).flag(applied.succeeded()).flag(applied.repeated())
+                        .all(applied.results(), (to, it) -> to.string(it.name()).flag(it.existed())
+                                .optional(it.property(), OutcomeCodec::writeContent));
+            case Outcome.Mismatch mismatch -> out.u8(MISMATCH).string(mismatch.name()).number(mismatch.currentRevision());
+            case Outcome.KeyReused _ -> out.u8(KEY_REUSED);
+            case Outcome.KeysExhausted _ -> out.u8(KEYS_EXHAUSTED);
+            case Outcome.PartTaken _ -> out.u8(PART_TAKEN);
+            case Outcome.Restored restored -> out.u8(RESTORED).number(restored.revision());
+            case Outcome.NotRestored not -> out.u8(NOT_RESTORED).u8(REASONS.indexOf(not.reason()) + 1);
+            case Outcome.RolledBack done ->
+                out.u8(ROLLED_BACK).number(done.revision()).flag(done.changed()).flag(done.repeated());
+            case Outcome.Compacted compacted -> out.u8(COMPACTED).number(compacted.oldestRevision());
+            case Outcome.Forgotten _ -> out.u8(FORGOTTEN);
         }
     }
 

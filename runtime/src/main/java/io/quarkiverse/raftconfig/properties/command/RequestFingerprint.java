@@ -73,20 +73,13 @@ public final class RequestFingerprint {
     }
 
     private static void write(StateWriter out, Expectation expectation) {
-        if (expectation instanceof Expectation.None) {
-            out.u8(0);
-        } else if (expectation instanceof Expectation.Absent) {
-            out.u8(1);
-        } else if (expectation instanceof Expectation.Present) {
-            out.u8(2);
-        } else if (expectation instanceof Expectation.AtRevision at) {
-            out.u8(3).number(at.revision());
-        } else if (expectation instanceof Expectation.WithValue with) {
-            out.u8(4).string(with.value());
-        } else if (expectation instanceof Expectation.AtVersion at) {
-            out.u8(5).number(at.version());
-        } else {
-            throw new AssertionError("unhandled expectation: " + expectation);
+        switch (expectation) {
+            case Expectation.None _ -> out.u8(0);
+            case Expectation.Absent _ -> out.u8(1);
+            case Expectation.Present _ -> out.u8(2);
+            case Expectation.AtRevision at -> out.u8(3).number(at.revision());
+            case Expectation.WithValue with -> out.u8(4).string(with.value());
+            case Expectation.AtVersion at -> out.u8(5).number(at.version());
         }
     }
 }

@@ -95,18 +95,16 @@ public sealed interface StoredOutcome {
 
     /** The outcome again, for a retry of the command. */
     default Outcome outcome(StampedCommand repetition, long atMillis) {
-        if (this instanceof Done done) {
-            return done(done, (Transaction) repetition, atMillis);
-        } else if (this instanceof RolledBack done) {
-            return new Outcome.RolledBack(done.revision, done.changed, true);
-        } else if (this instanceof Compacted compacted) {
-            return new Outcome.Compacted(compacted.oldestRevision);
-        } else if (this instanceof Mismatched not) {
-            List<Change> changes = changes(repetition, not.succeeded);
-            String name = not.mismatched == changes.size() ? Outcome.WHOLE_STATE : changes.get(not.mismatched).name();
-            return new Outcome.Mismatch(name, not.currentRevision);
-        }
-        throw new AssertionError("unhandled memory: " + this);
+        return switch (this) {
+            case Done done -> done(done, (Transaction) repetition, atMillis);
+            case RolledBack done -> new Outcome.RolledBack(done.revision, done.changed, true);
+            case Compacted compacted -> new Outcome.Compacted(compacted.oldestRevision);
+            case Mismatched not -> {
+                List<Change> changes = changes(repetition, not.succeeded);
+                String name = not.mismatched == changes.size() ? Outcome.WHOLE_STATE : changes.get(not.mismatched).name();
+                yield new Outcome.Mismatch(name, not.currentRevision);
+            }
+        };
     }
 
     /** Empty for a rollback: it has only an expectation of the whole state. */

@@ -16,17 +16,13 @@ public final class StoredOutcomeCodec {
     }
 
     public static void write(StateWriter out, StoredOutcome storedOutcome) {
-        if (storedOutcome instanceof StoredOutcome.Done done) {
-            out.u8(DONE).flag(done.succeeded()).number(done.revision()).all(done.traces(),
+        switch (storedOutcome) {
+            case StoredOutcome.Done done -> out.u8(DONE).flag(done.succeeded()).number(done.revision()).all(done.traces(),
                     (to, it) -> to.flag(it.existed()).number(it.createdRevision()).number(it.version()));
-        } else if (storedOutcome instanceof StoredOutcome.Mismatched not) {
-            out.u8(MISMATCHED).flag(not.succeeded()).number(not.mismatched()).number(not.currentRevision());
-        } else if (storedOutcome instanceof StoredOutcome.RolledBack done) {
-            out.u8(ROLLED_BACK).number(done.revision()).flag(done.changed());
-        } else if (storedOutcome instanceof StoredOutcome.Compacted compacted) {
-            out.u8(COMPACTED).number(compacted.oldestRevision());
-        } else {
-            throw new AssertionError("unhandled memory: " + storedOutcome);
+            case StoredOutcome.Mismatched not ->
+                out.u8(MISMATCHED).flag(not.succeeded()).number(not.mismatched()).number(not.currentRevision());
+            case StoredOutcome.RolledBack done -> out.u8(ROLLED_BACK).number(done.revision()).flag(done.changed());
+            case StoredOutcome.Compacted compacted -> out.u8(COMPACTED).number(compacted.oldestRevision());
         }
     }
 

@@ -122,20 +122,13 @@ public final class TransactionCodec {
     }
 
     private static void writeExpectation(StateWriter out, Expectation expectation) {
-        if (expectation instanceof Expectation.None) {
-            out.u8(NONE);
-        } else if (expectation instanceof Expectation.Absent) {
-            out.u8(ABSENT);
-        } else if (expectation instanceof Expectation.Present) {
-            out.u8(PRESENT);
-        } else if (expectation instanceof Expectation.AtRevision at) {
-            out.u8(AT_REVISION).number(at.revision());
-        } else if (expectation instanceof Expectation.WithValue with) {
-            out.u8(WITH_VALUE).string(with.value());
-        } else if (expectation instanceof Expectation.AtVersion at) {
-            out.u8(AT_VERSION).number(at.version());
-        } else {
-            throw new AssertionError("unhandled expectation: " + expectation);
+        switch (expectation) {
+            case Expectation.None _ -> out.u8(NONE);
+            case Expectation.Absent _ -> out.u8(ABSENT);
+            case Expectation.Present _ -> out.u8(PRESENT);
+            case Expectation.AtRevision at -> out.u8(AT_REVISION).number(at.revision());
+            case Expectation.WithValue with -> out.u8(WITH_VALUE).string(with.value());
+            case Expectation.AtVersion at -> out.u8(AT_VERSION).number(at.version());
         }
     }
 

@@ -344,6 +344,7 @@ public final class NameRules {
      *
      * @param value null or empty for none
      */
+    @SuppressWarnings("ReferenceEquality")
     public boolean isReadableFlag(String name, @Nullable String value) {
         return secretNames == SECRET && FeatureFlags.isName(name) && !declared.secret().test(name)
                 && (value == null || value.isEmpty() || FeatureFlags.isValueWithoutText(value));
@@ -355,6 +356,7 @@ public final class NameRules {
     }
 
     /** As {@link #isSecret(String)}, for a build that does not declare {@code name} as a secret. */
+    @SuppressWarnings("ReferenceEquality")
     public boolean isSecretByName(String name) {
         String bare = ParsedName.of(name).bare();
         return matches(OWN_SECRETS, bare) || RestClientHeaderNames.hasCredentials(bare)
@@ -397,6 +399,7 @@ public final class NameRules {
      * The rules by which nodes of one cluster may decide what is secret, that of this node first: others may run an earlier
      * version, or another build of the application.
      */
+    @SuppressWarnings("ReferenceEquality")
     public List<Predicate<String>> secretRules() {
         return secretNames == SECRET
                 ? List.of(this::isSecret, this::isSecretByName, SECRET, SecretNames::haveSecretWord, anyOf(FORMER_SECRETS))

@@ -86,6 +86,7 @@ public final class PropertyName {
     }
 
     /** What is wrong with {@code name}, and what is allowed; null if it is valid. The text does not contain the name. */
+    @SuppressWarnings("JdkObsolete")
     public static @Nullable CodedReason problem(String name) {
         if (name.isEmpty()) {
             return ReasonCode.NAME_EMPTY.of();

@@ -40,19 +40,18 @@ public final class CommandCodec {
     }
 
     private static byte[] withoutCause(Command command) {
-        if (command instanceof Transaction transaction) {
-            return withPrefix(transaction.expectedPrefix(), TransactionCodec.encode(transaction));
-        } else if (command instanceof Rollback rollback) {
-            return withPrefix(rollback.expectedPrefix(), encode(rollback));
-        } else if (command instanceof RestorePart part) {
-            return StateWriter.toBytes(out -> out.u8(RESTORE_PART).u8(RESTORE_VERSION).string(part.restore).number(part.number)
-                    .number(part.parts).number(part.properties).number(part.stateBytes).bytes(part.bytes));
-        } else if (command instanceof SessionCommand sessionCommand) {
-            byte[] write = withoutCause(sessionCommand.write());
-            return join(out -> out.u8(IN_SESSION).u8(SESSION_VERSION).number(sessionCommand.session())
-                    .number(sessionCommand.serial()).number(sessionCommand.begunAfter()).number(write.length), write);
-        }
-        throw new AssertionError("unhandled command: " + command);
+        return switch (command) {
+            case Transaction transaction -> withPrefix(transaction.expectedPrefix(), TransactionCodec.encode(transaction));
+            case Rollback rollback -> withPrefix(rollback.expectedPrefix(), encode(rollback));
+            case RestorePart part ->
+                StateWriter.toBytes(out -> out.u8(RESTORE_PART).u8(RESTORE_VERSION).string(part.restore).number(part.number)
+                        .number(part.parts).number(part.properties).number(part.stateBytes).bytes(part.bytes));
+            case SessionCommand sessionCommand -> {
+                byte[] write = withoutCause(sessionCommand.write());
+                yield join(out -> out.u8(IN_SESSION).u8(SESSION_VERSION).number(sessionCommand.session())
+                        .number(sessionCommand.serial()).number(sessionCommand.begunAfter()).number(write.length), write);
+            }
+        };
     }
 
     private static byte[] withPrefix(String expectedPrefix, byte[] write) {

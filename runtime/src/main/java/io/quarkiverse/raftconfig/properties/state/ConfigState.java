@@ -102,15 +102,15 @@ public final class ConfigState {
     public Outcome apply(long index, byte[] bytes) {
         Command command = CommandCodec.decode(bytes);
         skip(index);
-        if (command instanceof StampedCommand stamped) {
-            Outcome outcome = apply(stamped);
-            // A restore can't be completed after another write.
-            staging = isFresh() ? staging : null;
-            return outcome;
-        } else if (command instanceof RestorePart part) {
-            return apply(part);
-        }
-        throw new AssertionError("unhandled command: " + command);
+        return switch (command) {
+            case StampedCommand stamped -> {
+                Outcome outcome = apply(stamped);
+                // A restore can't be completed after another write.
+                staging = isFresh() ? staging : null;
+                yield outcome;
+            }
+            case RestorePart part -> apply(part);
+        };
     }
 
     private Outcome apply(StampedCommand command) {
@@ -366,20 +366,14 @@ public final class ConfigState {
     }
 
     private static boolean holds(Expectation expectation, @Nullable Property current) {
-        if (expectation instanceof Expectation.None) {
-            return true;
-        } else if (expectation instanceof Expectation.Absent) {
-            return current == null;
-        } else if (expectation instanceof Expectation.Present) {
-            return current != null;
-        } else if (expectation instanceof Expectation.AtRevision at) {
-            return current != null && current.revision() == at.revision();
-        } else if (expectation instanceof Expectation.WithValue with) {
-            return current != null && current.value().equals(with.value());
-        } else if (expectation instanceof Expectation.AtVersion at) {
-            return current != null && current.version() == at.version();
-        }
-        throw new AssertionError("unhandled expectation: " + expectation);
+        return switch (expectation) {
+            case Expectation.None _ -> true;
+            case Expectation.Absent _ -> current == null;
+            case Expectation.Present _ -> current != null;
+            case Expectation.AtRevision at -> current != null && current.revision() == at.revision();
+            case Expectation.WithValue with -> current != null && current.value().equals(with.value());
+            case Expectation.AtVersion at -> current != null && current.version() == at.version();
+        };
     }
 
     /** A whole state at one index. */

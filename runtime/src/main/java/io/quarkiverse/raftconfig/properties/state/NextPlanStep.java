@@ -58,7 +58,7 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
             return obsolete;
         }
         Plan first = plans.stream().filter(it -> it.due().isOver(now)).min(Comparator.comparing((Plan it) -> it.change().at())
-                .thenComparing(it -> it.change().revision())).orElse(null);
+                .thenComparingLong(it -> it.change().revision())).orElse(null);
         if (first == null) {
             return null;
         }

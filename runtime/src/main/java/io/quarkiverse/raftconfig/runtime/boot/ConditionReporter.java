@@ -70,7 +70,7 @@ final class ConditionReporter {
                 isDue.set(false);
                 // Whether a bean has failed is only known when all beans have got the change.
                 NodeEventLoop.unlessStopped(() -> {
-                    var unused = components.catchUp().whenCompleteAsync((done, failure) -> report(), follower.workers());
+                    var _ = components.catchUp().whenCompleteAsync((done, failure) -> report(), follower.workers());
                 });
             });
         }

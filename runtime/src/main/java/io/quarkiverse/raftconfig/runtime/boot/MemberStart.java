@@ -76,7 +76,7 @@ final class MemberStart {
         earlyLoop = CompletableFuture.supplyAsync(() -> new VertxLoop(VertxLoop.THREAD_NAME, settings.timeLimits()),
                 PreloadedCredentials::start);
         cleanup.add(() -> {
-            var unused = earlyLoop.thenAccept(VertxLoop::close);
+            var _ = earlyLoop.thenAccept(VertxLoop::close);
         });
     }
 

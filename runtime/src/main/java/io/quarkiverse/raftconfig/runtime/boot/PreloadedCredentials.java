@@ -37,7 +37,7 @@ final class PreloadedCredentials {
         this.credentials = CompletableFuture.supplyAsync(() -> create(self), PreloadedCredentials::start);
         if (tls.hasCredentials()) {
             // Only makes the first connection faster.
-            var unused = credentials.thenRunAsync(SecretCredentials::warmUp, PreloadedCredentials::start);
+            var _ = credentials.thenRunAsync(SecretCredentials::warmUp, PreloadedCredentials::start);
         }
     }
 

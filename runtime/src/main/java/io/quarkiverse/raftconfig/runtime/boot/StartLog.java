@@ -112,7 +112,7 @@ record StartLog(ValidatedSettings settings, Node node) {
         if (node.status().hasState() && !connected.isDone()) {
             RaftConfigLog.LOG.startsUnconfirmed(node.status().nodeName(), node.status().revision());
         }
-        var unused = connected.thenRun(() -> notifier.execute(this::logConnected));
+        var _ = connected.thenRun(() -> notifier.execute(this::logConnected));
     }
 
     private void logConnected() {

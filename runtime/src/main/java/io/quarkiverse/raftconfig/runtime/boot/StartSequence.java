@@ -212,9 +212,9 @@ public final class StartSequence {
                 new LogLevels(config, source), unreadableSecrets(parts, profiles,
                         name -> source.without(() -> config.getConfigValue(name)), () -> config.getPropertyNames().iterator()));
         state.afterEachChange(after -> {
-            var unused = components.update(after);
+            var _ = components.update(after);
         });
-        var unused = components.update(state.get());
+        var _ = components.update(state.get());
         String name = settings.applicationOr(() -> config.getOptionalValue("quarkus.application.name", String.class));
         SettingWarnings warnings = new SettingWarnings(node.node(), settings, name, profiles);
         // Logs the warnings at the start.

@@ -121,7 +121,7 @@ public final class LocalApplication implements QueryableApplication {
             }
             if (!whole.isDone()) {
                 late.incrementAndGet();
-                var unused = whole.whenComplete((done, failure) -> late.decrementAndGet());
+                var _ = whole.whenComplete((done, failure) -> late.decrementAndGet());
             }
         });
         return inTime;

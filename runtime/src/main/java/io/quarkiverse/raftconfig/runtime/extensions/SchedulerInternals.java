@@ -63,7 +63,7 @@ public final class SchedulerInternals {
     /** Whether this version of Quarkus has these members. If not, the build makes no job live. */
     public static boolean areKnown() {
         try {
-            var unused = new Members();
+            var _ = new Members();
             return true;
         } catch (RuntimeException e) {
             return false;

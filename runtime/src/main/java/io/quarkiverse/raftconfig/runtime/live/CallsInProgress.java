@@ -100,7 +100,7 @@ final class CallsInProgress {
         Class<?> declared = call.getMethod().getReturnType();
         if (declared == CompletionStage.class || declared == CompletableFuture.class) {
             use.begin();
-            var unused = ((CompletionStage<?>) result).whenComplete((value, failure) -> use.end());
+            var _ = ((CompletionStage<?>) result).whenComplete((value, failure) -> use.end());
             return result;
         } else if (!MAY_NEED_INSTANCE.get(declared)) {
             return result;
@@ -136,6 +136,7 @@ final class CallsInProgress {
      *
      * @return null if the first result stays in use
      */
+    @SuppressWarnings("ReferenceEquality")
     private @Nullable Object repeated(InvocationContext call) {
         Method method = call.getMethod();
         if (!isDestroyed || currentClient == null || hasDefault(method)) {

@@ -139,7 +139,7 @@ public final class ConfigScopeContext implements InjectableContext {
     }
 
     void updateSoon() {
-        var unused = catchUp.get();
+        var _ = catchUp.get();
     }
 
     @Override
@@ -382,7 +382,7 @@ public final class ConfigScopeContext implements InjectableContext {
         nonReloadable.destroy();
         List<BeanCreation> all = Stream.concat(used(), replaced.take(it -> true).stream())
                 .sorted(Comparator.comparing((BeanCreation it) -> !BeanCreation.isRestClient(it.bean))
-                        .thenComparing(BeanCreation::order)
+                        .thenComparingLong(BeanCreation::order)
                         .reversed())
                 .toList();
         all.forEach(BeanCreation::destroy);

@@ -166,6 +166,7 @@ final class ReloadCycle {
         return failed != null && isRetry && (used == null || !failed.isDue()) ? last : create(bean, last, isRetry);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private boolean isOutdated(BeanCreation creation) {
         if (creation.isDiscarded || (state != null && (creation.inputs == null || creation.inputs.differIn(state)))) {
             return true;

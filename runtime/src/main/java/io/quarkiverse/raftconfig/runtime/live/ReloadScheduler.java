@@ -195,7 +195,7 @@ public class ReloadScheduler implements LiveComponent {
         if (isUpdating && !isTicking && (running != null || context.hasWork())) {
             isTicking = true;
             retrying(task -> {
-                var unused = timer.schedule(task, 1, TimeUnit.SECONDS);
+                var _ = timer.schedule(task, 1, TimeUnit.SECONDS);
             }).execute(this::tick);
         }
     }
@@ -218,7 +218,7 @@ public class ReloadScheduler implements LiveComponent {
             inBackground(() -> runRound(continued));
         }
         if (context.countDownToRetries()) {
-            var unused = catchUp();
+            var _ = catchUp();
         }
         destroyUnused();
     }

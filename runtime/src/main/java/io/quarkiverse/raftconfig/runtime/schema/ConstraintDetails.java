@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.schema;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -27,6 +28,6 @@ public final class ConstraintDetails {
             ATTRIBUTE.matcher(annotation.group(2)).results()
                     .forEach(it -> details.put("attributes." + it.group(1), it.group(2)));
         }
-        return details;
+        return Collections.unmodifiableMap(details);
     }
 }

@@ -74,7 +74,7 @@ record MappingCheck(MappingGroup group, AffectedNames affected, Schema schema, H
             batch.addAll(element);
         }
         batches.add(batch);
-        return batches;
+        return List.copyOf(batches);
     }
 
     private List<CodedViolation> problems(Set<String> names) {

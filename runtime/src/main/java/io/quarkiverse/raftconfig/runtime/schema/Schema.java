@@ -221,14 +221,14 @@ public final class Schema {
     public String elementAround(String name) {
         ParsedName plain = ParsedName.of(ParsedName.of(name).withoutProfile());
         return wild.stream().filter(it -> it.declaration.mapped()).map(it -> it.pattern.element(plain)).filter(Objects::nonNull)
-                .min(Comparator.comparing(String::length)).orElse(plain.toString());
+                .min(Comparator.comparingInt(String::length)).orElse(plain.toString());
     }
 
     /**
      * The outermost element of a list or map in a mapping that contains {@code name}, without quotes; empty if there is none.
      */
     public String outermostElement(String name) {
-        return outermostElements(ParsedName.of(name)).min(Comparator.comparing(String::length)).orElse("");
+        return outermostElements(ParsedName.of(name)).min(Comparator.comparingInt(String::length)).orElse("");
     }
 
     private Stream<String> outermostElements(ParsedName name) {

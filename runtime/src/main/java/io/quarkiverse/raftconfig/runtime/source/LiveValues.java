@@ -84,7 +84,7 @@ public final class LiveValues implements LiveComponent {
      * run sees one state. A prefix can have only one reader.
      */
     public void keepReading(String prefix, Runnable reader) {
-        var unused = value(new Key(prefix, "", null), prefix + "*", () -> {
+        var _ = value(new Key(prefix, "", null), prefix + "*", () -> {
             reader.run();
             return true;
         });

@@ -54,7 +54,7 @@ record LogHandlers(Function<String, ConfigValue> config) {
         if (forms.stream().allMatch(it -> isTrue(it + "use-parent-handlers"))) {
             handlers.addAll(handlers(category.substring(0, Math.max(0, category.lastIndexOf('.')))));
         }
-        return handlers;
+        return List.copyOf(handlers);
     }
 
     private Stream<String> named(String logger) {

@@ -157,7 +157,7 @@ public record BlockingConfigStore(ConfigClient client, CallingThread thread,
                 .plus(TrialBeforeWrite.longest(options));
         TrialBeforeWrite trial = TrialBeforeWrite.of(options, accepted);
         try {
-            return await(client -> call.apply(new UniConfigStore(client, unused -> trial)), timeout, OutcomeUnknown::new);
+            return await(client -> call.apply(new UniConfigStore(client, _ -> trial)), timeout, OutcomeUnknown::new);
         } finally {
             if (trial != null) {
                 trial.takeBack();

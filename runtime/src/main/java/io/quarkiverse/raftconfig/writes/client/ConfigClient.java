@@ -204,7 +204,7 @@ public final class ConfigClient {
         return uni(() -> new TokenWriter(nodeClient).withdraw(application, id, by, timeout));
     }
 
-    /** As {@link RetryingNodeClient#scope}. */
+    /** As {@link io.quarkiverse.raftconfig.fleet.Fleet#scope}. */
     public @Nullable TokenScope scope() {
         return nodeClient.fleet().scope();
     }

@@ -39,7 +39,7 @@ final class WaitingThread implements Executor {
             throws InterruptedException, ExecutionException, TimeoutException {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         // If another thread completes it, this one wakes.
-        var unused = answer.whenComplete((result, failure) -> tasks.add(WAKE));
+        var _ = answer.whenComplete((result, failure) -> tasks.add(WAKE));
         try {
             while (!answer.isDone()) {
                 Runnable task = tasks.poll();
@@ -61,6 +61,7 @@ final class WaitingThread implements Executor {
         // The thread looks at the answer.
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private synchronized void leave() {
         isGone = true;
         tasks.stream().filter(it -> it != WAKE).forEach(others::execute);

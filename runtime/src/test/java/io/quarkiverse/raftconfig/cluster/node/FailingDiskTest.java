@@ -240,7 +240,7 @@ class FailingDiskTest {
         VirtualCluster cluster = VirtualCluster.running(1, 1);
         NodeId node = cluster.leader();
         cluster.lanes(node).nextStoreTaskTakes(10_000_000);
-        var unused = cluster.put(node, "a", "1");
+        var _ = cluster.put(node, "a", "1");
         cluster.time().passMillis(10);
 
         // when

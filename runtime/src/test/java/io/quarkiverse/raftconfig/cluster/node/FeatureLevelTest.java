@@ -91,7 +91,7 @@ class FeatureLevelTest {
         update(cluster, N3);
         NodeId leader = cluster.leader();
         cluster.network().lose((to, what) -> what instanceof Message.AppendEntries);
-        var unused = cluster.node(leader).askLeader(new PeerRequest.RaiseFeatureLevel(TIMEOUT_MILLIS, 2));
+        var _ = cluster.node(leader).askLeader(new PeerRequest.RaiseFeatureLevel(TIMEOUT_MILLIS, 2));
         cluster.time().passMillis(50);
 
         // when another caller requests the same, then the answer comes when the level is reached

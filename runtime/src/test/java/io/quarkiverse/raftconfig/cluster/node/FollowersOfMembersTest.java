@@ -69,7 +69,7 @@ class FollowersOfMembersTest {
         // when another one learns of a failed start, and the first comes back
         InstanceStart failed = new InstanceStart(1, new ApplicationBuild("orders", "1"), "orders-1", 20,
                 cluster.node(members.get(0)).clock().wallClockMillis(), 1, InstanceStart.Outcome.FAILED);
-        var unused = cluster.fleet(members.get(0)).reportStart(failed);
+        var _ = cluster.fleet(members.get(0)).reportStart(failed);
         cluster.time().passMillis(1_000);
         cluster.crash(members.get(0));
         cluster.start(members.get(2));

@@ -118,6 +118,7 @@ class RollingRestartsTest {
 
     @Test
     @Tag("core")
+    @SuppressWarnings("JUnitMethodInvoked")
     void theSameHoldsWithNewSeeds(@NewSeed int first) {
         firstSeed = first;
         noWriteIsUnchecked();

@@ -133,7 +133,7 @@ class StateCheckTest {
             cluster.await(() -> odd.stream().allMatch(node -> cluster.node(node).status().degraded() != null));
 
             // when one of them comes to lead, then soon another does, and takes writes
-            var unused = cluster.node(cluster.leader()).askLeader(new PeerRequest.Transfer(5_000, odd.get(0)));
+            var _ = cluster.node(cluster.leader()).askLeader(new PeerRequest.Transfer(5_000, odd.get(0)));
             cluster.await(() -> odd.get(0).equals(cluster.leaderOrNull()));
             cluster.time().passMillis(30_000);
             assertThat(cluster.leader()).isNotIn(odd);

@@ -98,7 +98,7 @@ class StopDelayTest {
 
         // when both are to stop
         CompletableFuture<Void> delay = delay(others.get(0));
-        var unused = delay(others.get(1));
+        var _ = delay(others.get(1));
         cluster.time().passMillis(60_000);
 
         // then the first waits as before

@@ -115,7 +115,7 @@ final class StoreWithServices {
                 random.split());
         Instance instance = new Instance(application, name, () -> {
             loop.kill();
-            var unused = transport.close();
+            var _ = transport.close();
         });
         instances.add(instance);
         followers.add(node);

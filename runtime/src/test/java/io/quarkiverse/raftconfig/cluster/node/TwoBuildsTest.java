@@ -51,7 +51,7 @@ class TwoBuildsTest {
             }
             CompletableFuture<Outcome> through = cluster.put(OTHER, "mine", leader.value()).toCompletableFuture();
             cluster.await(through::isDone);
-            var unused = through.whenComplete((outcome, failure) -> note(failure == null ? null : failure.toString()));
+            var _ = through.whenComplete((outcome, failure) -> note(failure == null ? null : failure.toString()));
             assertOthersAreWell();
         }
 

@@ -74,6 +74,6 @@ class StartReportsTest {
     }
 
     private void add(long id, Outcome outcome) {
-        var unused = reports.add(List.of(new InstanceStart(id, ORDERS, "node", 20, loop.wallClockMillis(), 1, outcome)));
+        var _ = reports.add(List.of(new InstanceStart(id, ORDERS, "node", 20, loop.wallClockMillis(), 1, outcome)));
     }
 }

@@ -126,6 +126,7 @@ class RestartsTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void followersThatAreReferredToOneAddressHaveNoStandbyLinkButFindAnotherSource() {
         // given members that are full, and one of them has only one follower that serves
         Tree tree = new Tree(1, new Tree.Options(154, 4, 150, 10, NEVER_MILLIS));

@@ -136,7 +136,7 @@ class RequestComparisonTest {
     void clientsThatAllHangAreNoticedThoughTheySendNothingMore() {
         play(10, Phase.BEFORE, 20, PAY, 200);
         for (int i = 0; i < 4; i++) {
-            var unused = comparison.began(now + 500, PAY);
+            var _ = comparison.began(now + 500, PAY);
         }
 
         assertThat(play(7, Phase.TRYING, 0, PAY, 200).worse()).isEqualTo(
@@ -149,7 +149,7 @@ class RequestComparisonTest {
         observe(10, 5, PAY, 200);
         Observation last = Observation.NONE;
         for (int second = 0; second < 20; second++) {
-            var unused = List.of(comparison.began(now, PAY), comparison.began(now, PAY));
+            var _ = List.of(comparison.began(now, PAY), comparison.began(now, PAY));
             last = play(1, Phase.TRYING, 3, PAY, 200);
         }
 
@@ -207,7 +207,7 @@ class RequestComparisonTest {
     @Test
     void longPollsDoNotHang() {
         for (int second = 0; second < 40; second++) {
-            var unused = comparison.began(now, "GET /poll");
+            var _ = comparison.began(now, "GET /poll");
             assertThat(play(1, second < 10 ? Phase.BEFORE : Phase.TRYING, 1, PAY, 200).worse()).isEmpty();
         }
     }

@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.properties.state;
 
 import static io.quarkiverse.raftconfig.properties.state.TestStore.put;
-import static io.quarkiverse.raftconfig.properties.state.TestStore.values;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -35,7 +34,7 @@ class ClientVisibleStateTest {
         ClientVisibleState visible = store.visible();
 
         // then clients find only the properties, though the others need memory too
-        assertThat(values(visible.table().properties())).containsExactly("%atlas.fee=2", "fee=1");
+        assertThat(TestStore.values(visible.table().properties())).containsExactly("%atlas.fee=2", "fee=1");
         assertThat(visible.profiles()).containsExactly("atlas");
         assertThat(visible.get("fee")).map(Property::value).contains("1");
         assertThat(visible.get(PLAN)).isEmpty();
@@ -65,9 +64,9 @@ class ClientVisibleStateTest {
         store.write(put("fee", "1"), put(PLAN, "Sale"));
         store.write(put("fee", "2"));
 
-        assertThat(values(store.visible().at(1).properties())).containsExactly("fee=1");
-        assertThat(values(store.visible().asOf(1).table().properties())).containsExactly("fee=1");
-        assertThat(values(store.visible().at(2).properties())).containsExactly("fee=2");
+        assertThat(TestStore.values(store.visible().at(1).properties())).containsExactly("fee=1");
+        assertThat(TestStore.values(store.visible().asOf(1).table().properties())).containsExactly("fee=1");
+        assertThat(TestStore.values(store.visible().at(2).properties())).containsExactly("fee=2");
     }
 
     @Test

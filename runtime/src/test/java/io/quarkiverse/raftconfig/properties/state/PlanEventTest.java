@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.properties.state;
 
 import static io.quarkiverse.raftconfig.properties.state.TestStore.put;
 import static io.quarkiverse.raftconfig.properties.state.TestStore.second;
-import static io.quarkiverse.raftconfig.properties.state.TestStore.values;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -69,7 +68,7 @@ class PlanEventTest {
         long revision = store.apply(requireNonNull(Plans.cancelled(store.published(), "fee")));
 
         assertThat(types(revision)).containsExactly(PlanEvent.Type.CANCELLED);
-        assertThat(values(store.published().properties())).containsExactly("fee=1");
+        assertThat(TestStore.values(store.published().properties())).containsExactly("fee=1");
         assertThat(Plans.cancelled(store.published(), "fee")).isNull();
     }
 

@@ -465,7 +465,8 @@ class PlansTest {
                 }
                 Expected plan = plans.remove(change.name());
                 assertThat(plan).as("seed %d: %s was changed though nothing was planned", seed, change.name()).isNotNull();
-                assertThat(plan.at).as("seed %d: %s was changed too early", seed, change.name()).isLessThanOrEqualTo(clock);
+                assertThat(Objects.requireNonNull(plan).at).as("seed %d: %s was changed too early", seed, change.name())
+                        .isLessThanOrEqualTo(clock);
                 if (plan.until != null) {
                     plans.put(change.name(),
                             new Expected(revision.revision(), Kind.END, values.get(change.name()), plan.until, null));

@@ -3,7 +3,6 @@ package io.quarkiverse.raftconfig.properties.state;
 import static io.quarkiverse.raftconfig.properties.state.TestStore.encrypted;
 import static io.quarkiverse.raftconfig.properties.state.TestStore.put;
 import static io.quarkiverse.raftconfig.properties.state.TestStore.remove;
-import static io.quarkiverse.raftconfig.properties.state.TestStore.values;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.management.ManagementFactory;
@@ -51,7 +50,7 @@ class ScopeProjectionTest {
         PublishedState state = projected();
 
         assertThat(state.revision()).isEqualTo(4);
-        assertThat(values(state.properties())).containsExactly("%orders.a=1", "timeout=1");
+        assertThat(TestStore.values(state.properties())).containsExactly("%orders.a=1", "timeout=1");
         assertThat(state.history().after(0)).extracting(Revision::revision).containsExactly(1L, 3L);
         assertThat(state.history().changedAfter(0)).containsOnly("%orders.a", "timeout");
     }
@@ -79,7 +78,7 @@ class ScopeProjectionTest {
         store.write(put("b", "1"));
 
         // then nothing is left of it
-        assertThat(values(projected().properties())).containsExactly("a=1", "b=1");
+        assertThat(TestStore.values(projected().properties())).containsExactly("a=1", "b=1");
         assertThat(projected().history().oldestRevision()).isEqualTo(3);
         assertThat(projection.unreadable()).isEmpty();
     }
@@ -93,7 +92,7 @@ class ScopeProjectionTest {
 
         store.replaceWith(right);
 
-        assertThat(values(projected().properties())).containsExactly("right=1");
+        assertThat(TestStore.values(projected().properties())).containsExactly("right=1");
     }
 
     @Test
@@ -101,8 +100,8 @@ class ScopeProjectionTest {
         store.write(put("pin", encrypted(1, "1")));
         store.write(put("pin", encrypted(1, "2")));
 
-        assertThat(values(projected().properties())).containsExactly("pin=" + encrypted(KEY_OF_HOLDERS, "2"));
-        assertThat(values(projected().at(1).properties())).containsExactly("pin=" + encrypted(KEY_OF_HOLDERS, "1"));
+        assertThat(TestStore.values(projected().properties())).containsExactly("pin=" + encrypted(KEY_OF_HOLDERS, "2"));
+        assertThat(TestStore.values(projected().at(1).properties())).containsExactly("pin=" + encrypted(KEY_OF_HOLDERS, "1"));
         assertThat(projection.unreadable()).isEmpty();
     }
 
@@ -123,7 +122,8 @@ class ScopeProjectionTest {
 
         var own = new ScopeProjection(new TokenScope("orders", List.of("prod"), "issuer", false), SECRETS, store.published());
 
-        assertThat(values(own.state().properties())).containsExactly("%orders.pin=1", "%prod.pin=" + EncryptedValue.WITHHELD,
+        assertThat(TestStore.values(own.state().properties())).containsExactly("%orders.pin=1",
+                "%prod.pin=" + EncryptedValue.WITHHELD,
                 "fee=5", "pin=" + EncryptedValue.WITHHELD);
         assertThat(own.unreadable()).isEmpty();
     }
@@ -160,7 +160,7 @@ class ScopeProjectionTest {
         // and it gets that number on request
         holder = step(encoder, holder);
         assertThat(holder.revision()).isEqualTo(2);
-        assertThat(values(holder.properties())).containsExactly("a=1");
+        assertThat(TestStore.values(holder.properties())).containsExactly("a=1");
     }
 
     @Test
@@ -174,7 +174,7 @@ class ScopeProjectionTest {
 
         holder = step(encoder, holder);
 
-        assertThat(values(holder.properties())).containsExactly("a=2");
+        assertThat(TestStore.values(holder.properties())).containsExactly("a=2");
         assertThat(holder.history().after(0)).extracting(Revision::revision).containsExactly(1L, 3L);
     }
 

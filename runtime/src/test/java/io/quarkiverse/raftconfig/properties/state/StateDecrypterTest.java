@@ -3,7 +3,6 @@ package io.quarkiverse.raftconfig.properties.state;
 import static io.quarkiverse.raftconfig.properties.state.TestStore.encrypted;
 import static io.quarkiverse.raftconfig.properties.state.TestStore.put;
 import static io.quarkiverse.raftconfig.properties.state.TestStore.remove;
-import static io.quarkiverse.raftconfig.properties.state.TestStore.values;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,8 +32,8 @@ class StateDecrypterTest {
 
         DecryptedState state = decrypted();
 
-        assertThat(values(state.table().properties())).containsExactly("fee=5", "pin=2");
-        assertThat(values(state.asOf(1).table().properties())).containsExactly("fee=5", "pin=1");
+        assertThat(TestStore.values(state.table().properties())).containsExactly("fee=5", "pin=2");
+        assertThat(TestStore.values(state.asOf(1).table().properties())).containsExactly("fee=5", "pin=1");
         assertThat(state.unreadable()).isEmpty();
     }
 
@@ -51,7 +50,7 @@ class StateDecrypterTest {
         store.write(put("code", encrypted(1, "2")));
 
         // then the secret is not decrypted again
-        assertThat(values(decrypted().table().properties())).containsExactly("code=2", "fee=5", "pin=1");
+        assertThat(TestStore.values(decrypted().table().properties())).containsExactly("code=2", "fee=5", "pin=1");
         assertThat(read).containsExactly("code");
     }
 
@@ -62,7 +61,7 @@ class StateDecrypterTest {
 
         DecryptedState state = decrypted();
 
-        assertThat(values(state.seen().properties())).containsExactly("fee=5");
+        assertThat(TestStore.values(state.seen().properties())).containsExactly("fee=5");
         assertThat(state.unreadable()).containsExactly("pin");
         assertThat(state.changedBy(1)).containsExactly("fee", "pin");
         assertThat(state.changedBy(2)).isEmpty();
@@ -83,7 +82,7 @@ class StateDecrypterTest {
         // then only its configuration has a value
         assertThat(decrypted().find("pin")).isNull();
         assertThat(requireNonNull(decrypted().seen().find("pin")).value()).isEqualTo("1");
-        assertThat(values(decrypted().seen().properties())).containsExactly("fee=5", "pin=1");
+        assertThat(TestStore.values(decrypted().seen().properties())).containsExactly("fee=5", "pin=1");
     }
 
     @Test
@@ -138,8 +137,8 @@ class StateDecrypterTest {
 
         // then it has the current values, and the rest of the history
         DecryptedState state = decrypted();
-        assertThat(values(state.table().properties())).containsExactly("pin=3");
-        assertThat(values(state.at(2).properties())).containsExactly("pin=1");
+        assertThat(TestStore.values(state.table().properties())).containsExactly("pin=3");
+        assertThat(TestStore.values(state.at(2).properties())).containsExactly("pin=1");
         assertThat(state.unreadable()).containsExactly("code");
         assertThat(state.newestFirst()).extracting(Revision::revision).containsExactly(3L);
     }
@@ -180,7 +179,7 @@ class StateDecrypterTest {
         store.replaceWith(right);
 
         // then that is the later one
-        assertThat(values(decrypted().table().properties())).containsExactly("pin=3");
+        assertThat(TestStore.values(decrypted().table().properties())).containsExactly("pin=3");
         assertThat(before.isBefore(decrypted().seen().version())).isTrue();
         assertThat(decrypter.of(wrong).repairs()).isEqualTo(1);
     }

@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.properties.state;
 
 import static io.quarkiverse.raftconfig.properties.state.TestStore.put;
 import static io.quarkiverse.raftconfig.properties.state.TestStore.remove;
-import static io.quarkiverse.raftconfig.properties.state.TestStore.values;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +31,7 @@ class StateWithTrialTest {
 
         StateWithTrial seen = seen();
         assertThat(seen.hasTrial()).isTrue();
-        assertThat(values(seen.properties())).containsExactly("fee=2", "limit=9");
+        assertThat(TestStore.values(seen.properties())).containsExactly("fee=2", "limit=9");
         assertThat(seen.hypothetical().properties()).isEqualTo(seen.properties());
         assertThat(List.of("fee", "banner", "limit")).filteredOn(seen::isTried).containsExactly("fee");
         assertThat(seen.revision()).isEqualTo(1);
@@ -55,7 +54,7 @@ class StateWithTrialTest {
         assertThat(after.isBefore(during)).isFalse();
         assertThat(during.hasNamesOf(before)).isFalse();
         assertThat(seen().hasTrial()).isFalse();
-        assertThat(values(seen().properties())).containsExactly("fee=1");
+        assertThat(TestStore.values(seen().properties())).containsExactly("fee=1");
     }
 
     @Test
@@ -65,7 +64,7 @@ class StateWithTrialTest {
 
         store.write(put("limit", "9"));
 
-        assertThat(values(seen().properties())).containsExactly("fee=2", "limit=9");
+        assertThat(TestStore.values(seen().properties())).containsExactly("fee=2", "limit=9");
         assertThat(seen().find("fee")).isEqualTo(before.find("fee"));
         assertThat(before.version().isBefore(seen().version())).isTrue();
         assertThat(seen().version().isBefore(seen().version())).isFalse();
@@ -78,7 +77,7 @@ class StateWithTrialTest {
 
         store.write(put("fee", "3"));
 
-        assertThat(values(seen().properties())).containsExactly("fee=3");
+        assertThat(TestStore.values(seen().properties())).containsExactly("fee=3");
         assertThat(during.isBefore(seen().version())).isTrue();
     }
 
@@ -110,7 +109,7 @@ class StateWithTrialTest {
         }
 
         // then the trial goes on
-        assertThat(values(seen().properties())).containsExactly("fee=2", "limit=9");
+        assertThat(TestStore.values(seen().properties())).containsExactly("fee=2", "limit=9");
     }
 
     @ParameterizedTest
@@ -163,7 +162,7 @@ class StateWithTrialTest {
         HypotheticalState now = seen().hypothetical();
         HypotheticalState other = now.after(List.of(put("a", "2"), remove("b"), put("c", "2")));
 
-        assertThat(values(now.with("a", other).with("b", other).properties())).containsExactly("a=2", "c=1");
+        assertThat(TestStore.values(now.with("a", other).with("b", other).properties())).containsExactly("a=2", "c=1");
     }
 
     private void begin(Change... changes) {

@@ -4,7 +4,6 @@ import static io.quarkiverse.raftconfig.properties.state.TestStore.encrypted;
 import static io.quarkiverse.raftconfig.properties.state.TestStore.put;
 import static io.quarkiverse.raftconfig.properties.state.TestStore.remove;
 import static io.quarkiverse.raftconfig.properties.state.TestStore.second;
-import static io.quarkiverse.raftconfig.properties.state.TestStore.values;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -140,6 +139,6 @@ class StoredPlansTest {
 
         // then the leader only removes that plan
         store.apply(store.dueAt(51).transaction());
-        assertThat(values(store.published().properties())).containsExactly("fee=0");
+        assertThat(TestStore.values(store.published().properties())).containsExactly("fee=0");
     }
 }

@@ -157,7 +157,7 @@ class OtherApplicationsTest {
                     return numbers(values);
                 }
                 nodes.remove(instance);
-                var unused = CompletableFuture.runAsync(instance::close);
+                var _ = CompletableFuture.runAsync(instance::close);
                 return new CompletableFuture<>();
             });
         }

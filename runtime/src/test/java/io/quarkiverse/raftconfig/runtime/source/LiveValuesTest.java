@@ -325,6 +325,7 @@ class LiveValuesTest {
     }
 
     /** In place of Bean Validation. The last argument of its one method is the mapping, on Quarkus 3 and 4. */
+    @SuppressWarnings("ReferenceEquality")
     private static final ConfigValidator NO_THIRTEEN = (ConfigValidator) Proxy.newProxyInstance(
             LiveValuesTest.class.getClassLoader(), new Class<?>[] { ConfigValidator.class }, (self, method, arguments) -> {
                 if (method.getName().equals("equals")) {

@@ -56,7 +56,7 @@ final class NoisyNeighbour {
     }
 
     private void send(Write write) {
-        var unused = store.send(write).whenComplete((done, failure) -> note(failure));
+        var _ = store.send(write).whenComplete((done, failure) -> note(failure));
     }
 
     private void watch() {

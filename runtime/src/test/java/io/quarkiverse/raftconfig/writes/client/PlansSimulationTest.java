@@ -330,7 +330,7 @@ class PlansSimulationTest {
             if (write == null || write.at != null) {
                 assertThat(planned).as("seed %d, revision %d: %s was changed though nothing was planned", seed, revision, name)
                         .isNotNull().extracting(Due::value).isEqualTo(value);
-                checkNotEarly(planned, loop);
+                checkNotEarly(Objects.requireNonNull(planned), loop);
                 count(planned.kind == Kind.BEGIN ? Happened.BEGUN : Happened.ENDED);
                 count(planned.time.isDuration() ? Happened.BY_DURATION : Happened.BY_TIME);
             } else if (planned != null) {

@@ -333,7 +333,7 @@ public final class Demo {
 
     private void untilInterrupted() throws InterruptedException {
         for (Replica replica : cluster.replicas()) {
-            var unused = replica.handle().onExit()
+            var _ = replica.handle().onExit()
                     .thenRun(() -> print("%s has ended; %d of %d run", replica.id(), cluster.alive().size(), REPLICAS));
         }
         new CountDownLatch(1).await();
@@ -350,6 +350,7 @@ public final class Demo {
         out.println("  " + bold(text));
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // The annotation is not on the class path.
     private void print(String format, Object... args) {
         out.println("     " + String.format(Locale.ROOT, format, args));
     }

@@ -53,7 +53,7 @@ final class DemoOrders implements AutoCloseable {
     /** Returns when all replicas can pay. From then on, orders come until {@link #close}. */
     void begin() {
         awaitPayments();
-        var unused = customers.scheduleWithFixedDelay(
+        var _ = customers.scheduleWithFixedDelay(
                 () -> replicas.forEach(it -> failures.merge(it, pays(it) ? 0 : 1, Integer::sum)),
                 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }

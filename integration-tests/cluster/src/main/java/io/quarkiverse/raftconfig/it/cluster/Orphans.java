@@ -14,7 +14,7 @@ public final class Orphans {
 
     public static Process watch(Process process) {
         STARTED.add(process);
-        var unused = process.onExit().thenAccept(STARTED::remove);
+        var _ = process.onExit().thenAccept(STARTED::remove);
         return process;
     }
 

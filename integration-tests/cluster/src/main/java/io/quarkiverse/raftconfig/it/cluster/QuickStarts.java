@@ -45,7 +45,7 @@ final class QuickStarts {
         Path archive = jar.resolveSibling("classes.jsa");
         // The first JVM of the tests writes it, and the others wait.
         try (FileChannel lock = FileChannel.open(jar.resolveSibling("classes.lock"), CREATE, WRITE)) {
-            var unused = lock.lock();
+            var _ = lock.lock();
             if (!Files.exists(archive) || Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(jar)) < 0) {
                 Files.move(rehearse(jar, jar.resolveSibling("rehearsal")), archive, REPLACE_EXISTING);
             }

@@ -45,8 +45,8 @@ class CodestartIT {
         // given a new project with the extension
         Path project = directory.resolve("shop");
         new CreateProject(
-                QuarkusProjectHelper.getProject(project, catalogWith(extension), BuildTool.MAVEN, new JavaVersion("17")))
-                .groupId("com.example").artifactId("shop").javaVersion("17")
+                QuarkusProjectHelper.getProject(project, catalogWith(extension), BuildTool.MAVEN, new JavaVersion("25")))
+                .groupId("com.example").artifactId("shop").javaVersion("25")
                 .extensions(Set.of(GROUP + ":" + extension, "io.quarkus:" + other))
                 .execute();
 

@@ -21,10 +21,6 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
 /** The console of the ready-made store restarts one application. Only the instances of billing are supervised. */
 @Tag("browser")
 class ConsoleRestartOfFollowersIT {
-    private static final String STEP = """
-            {"revision": 1, "state": "%s", "detail": "Waiting for <b>a</b>", "names": ["<i>name</i>"], "instances": [],
-             "away": [], "returned": [], "next": "x"}""";
-
     @RegisterExtension
     static final SharedStore STORE = new SharedStore(1);
 
@@ -98,7 +94,7 @@ class ConsoleRestartOfFollowersIT {
         var state = new AtomicReference<>("running");
         bob.page().route("**/v1/restarts?*", route -> route.fulfill(new Route.FulfillOptions()
                 .setStatus(Objects.requireNonNull(state.get()).equals("forbidden") ? 403 : 200)
-                .setBody(STEP.formatted(state.get()))));
+                .setBody(step(state.get()))));
         Map<String, String> ends = Map.of("timed-out", "The restart has timed out", "forbidden", "could not see the end",
                 "of-a-later-version", "The restart has not completed");
 
@@ -131,5 +127,11 @@ class ConsoleRestartOfFollowersIT {
 
         assertThat(rita.find(".restart", "orders-1")).containsText("receipt.thanks");
         assertThat(rita.page().locator(".restart button")).hasCount(0);
+    }
+
+    private static String step(String state) {
+        return """
+                {"revision": 1, "state": "%s", "detail": "Waiting for <b>a</b>", "names": ["<i>name</i>"], "instances": [],
+                 "away": [], "returned": [], "next": "x"}""".formatted(state);
     }
 }

@@ -41,6 +41,7 @@ class PackagedIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
+    @SuppressWarnings("JUnitMethodInvoked")
     void aSecretReachesItsBeanAfterAnApproval() {
         new ApprovedSecretTest().theBeanGetsItWhenASecondPersonHasApprovedIt();
     }

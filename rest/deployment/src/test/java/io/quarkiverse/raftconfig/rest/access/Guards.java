@@ -66,7 +66,7 @@ public class Guards {
                 sawAdmin.add(name);
             }
             if (name.equals(request.request().getHeader("Stop"))) {
-                var unused = request.response().setStatusCode(403).end();
+                var _ = request.response().setStatusCode(403).end();
             } else {
                 request.next();
             }

@@ -50,14 +50,14 @@ public class TenantService {
         if (request.user() instanceof QuarkusHttpUser user) {
             request.response().putHeader("User", user.getSecurityIdentity().getPrincipal().getName());
         }
-        var unused = request.end("of the service");
+        var _ = request.end("of the service");
     }
 
     void filters(@Observes Filters filters) {
         filters.register(request -> {
             String target = request.request().getHeader("Reroute");
             if (request.request().getHeader("Blocked") != null) {
-                var unused = request.response().setStatusCode(451).end();
+                var _ = request.response().setStatusCode(451).end();
             } else if (target != null && !target.equals(request.normalizedPath())) {
                 request.reroute(target);
             } else {

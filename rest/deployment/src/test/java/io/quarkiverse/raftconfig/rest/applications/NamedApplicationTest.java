@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
 import static io.quarkiverse.raftconfig.rest.imports.Imports.IMPORT;
-import static io.quarkiverse.raftconfig.rest.imports.Imports.values;
 import static io.restassured.RestAssured.given;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -325,7 +324,7 @@ class NamedApplicationTest {
 
         await().atMost(ofMinutes(1)).until(() -> tried.get().equals("new"));
         response.join().statusCode(200).body("trial.fine", equalTo(1));
-        assertThat(values(store)).isEqualTo(Map.of("%orders.tried", "new"));
+        assertThat(Imports.values(store)).isEqualTo(Map.of("%orders.tried", "new"));
     }
 
     @Test
@@ -358,7 +357,7 @@ class NamedApplicationTest {
                 %orders.d=own
                 """, query).statusCode(200);
 
-        assertThat(values(store)).hasToString(stored);
+        assertThat(Imports.values(store)).hasToString(stored);
     }
 
     @Test
@@ -366,17 +365,17 @@ class NamedApplicationTest {
         for (String text : List.of("a=all\n%prod.a=prod", "a=all\n%test.a=test")) {
             send("team", text, "").statusCode(400).body("detail", containsString("Add profile=test"));
         }
-        assertThat(values(store)).isEmpty();
+        assertThat(Imports.values(store)).isEmpty();
 
         // Values that are not imported anyway don't count.
         send("team", "a=all\n%prod.a=all\n%prod.quarkus.http.port=1", "&skip=refused").statusCode(200);
         send("team", "a=all\n%postgres.a=pg", "&profile=prod,postgres").statusCode(200);
-        assertThat(values(store)).isEqualTo(Map.of("%orders.a", "pg"));
+        assertThat(Imports.values(store)).isEqualTo(Map.of("%orders.a", "pg"));
 
         // A profile has the values of its parent.
         send("team", "a=all\n%prod.a=prod\n%k8s.quarkus.config.profile.parent=prod", "&profile=k8s&skip=refused")
                 .statusCode(200);
-        assertThat(values(store)).isEqualTo(Map.of("%orders.a", "prod"));
+        assertThat(Imports.values(store)).isEqualTo(Map.of("%orders.a", "prod"));
     }
 
     @Test
@@ -385,7 +384,7 @@ class NamedApplicationTest {
 
         file("ann", "b=1").post(IMPORT + "?mode=replace&application=prod").then().statusCode(400).body("violations.field",
                 contains("application"));
-        assertThat(values(store)).containsOnlyKeys("%prod.a");
+        assertThat(Imports.values(store)).containsOnlyKeys("%prod.a");
     }
 
     @Test
@@ -444,7 +443,7 @@ class NamedApplicationTest {
             send("team", "a=all\n%prod.a=prod\n%eu.a=eu", "&profile=" + profiles).statusCode(400).body("violations.field",
                     contains("profile"));
         }
-        assertThat(values(store)).isEmpty();
+        assertThat(Imports.values(store)).isEmpty();
 
         // A file without profiles fits each, and the default needs no values in the file.
         send("team", "a=all\n%orders.b=own", "&profile=staging").statusCode(200);
@@ -460,7 +459,7 @@ class NamedApplicationTest {
                 .post(IMPORT + "?application=orders&dryRun=true&profile=prod").then().statusCode(200)
                 .body(not(containsString("NEW")));
 
-        assertThat(values(store)).containsOnlyKeys("%orders.a");
+        assertThat(Imports.values(store)).containsOnlyKeys("%orders.a");
     }
 
     @Test
@@ -473,7 +472,7 @@ class NamedApplicationTest {
         send("team", "baner=2", "&mode=replace&unused=reject").statusCode(422).body("detail",
                 containsString("Did you mean %orders.banner?"));
 
-        assertThat(values(store)).containsOnlyKeys("a", "%billing.a", "%orders-eu.a", "%orders.banner");
+        assertThat(Imports.values(store)).containsOnlyKeys("a", "%billing.a", "%orders-eu.a", "%orders.banner");
         file("team", "a=2").post(IMPORT + "?application=billing").then().statusCode(403);
         by("team").get(API + "export?application=billing").then().statusCode(403);
     }
@@ -521,7 +520,7 @@ class NamedApplicationTest {
         }
         by("ann").get(API + "export?application=a.b").then().statusCode(400);
 
-        assertThat(values(store)).containsOnlyKeys("%orders.a");
+        assertThat(Imports.values(store)).containsOnlyKeys("%orders.a");
     }
 
     @Test

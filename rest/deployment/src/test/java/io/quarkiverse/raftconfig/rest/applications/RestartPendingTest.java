@@ -127,7 +127,7 @@ class RestartPendingTest {
     }
 
     private static void read(String name) {
-        var unused = ConfigProvider.getConfig().getOptionalValue(name, String.class);
+        var _ = ConfigProvider.getConfig().getOptionalValue(name, String.class);
     }
 
     /** Returns when the listeners of the node have seen it. */

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.util.List;
-import java.util.Objects;
 import java.util.Properties;
 
 import org.junit.jupiter.api.Test;
@@ -85,10 +85,7 @@ class ExtensionMetadataTest {
 
     /** Several extensions are on the class path; finds the metadata in the artifact of a class. */
     private static InputStream resource(Class<?> type, String name) throws IOException {
-        var location = type.getProtectionDomain().getCodeSource().getLocation();
-        var url = Objects.requireNonNull(location).toString().endsWith(".jar")
-                ? new java.net.URL("jar:" + location + "!/" + name)
-                : new java.net.URL(location, name);
-        return url.openStream();
+        String location = type.getProtectionDomain().getCodeSource().getLocation().toString();
+        return URI.create(location.endsWith(".jar") ? "jar:" + location + "!/" + name : location + name).toURL().openStream();
     }
 }

@@ -47,7 +47,7 @@ class TrialCheckTest {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
             server.createContext("/", exchange -> {
-                var unused = THREAD.schedule(() -> {
+                var _ = THREAD.schedule(() -> {
                     exchange.sendResponseHeaders(200, -1);
                     exchange.close();
                     return null;

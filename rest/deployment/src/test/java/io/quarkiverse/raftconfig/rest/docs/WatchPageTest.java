@@ -43,7 +43,7 @@ class WatchPageTest {
 
     @Test
     void aPageReconnectsAfterItWasRejected() throws Exception {
-        assertThat(hasEventSource()).as("Node.js 20.18 or later is installed").isTrue();
+        assertThat(hasEventSource()).as("Node.js 26 or later is installed").isTrue();
         Path log = Files.createTempFile(Path.of("target"), "page-", ".log");
 
         // given a page whose stream is rejected, because another client has the only one

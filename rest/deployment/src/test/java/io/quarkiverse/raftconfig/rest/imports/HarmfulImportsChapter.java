@@ -2,7 +2,6 @@ package io.quarkiverse.raftconfig.rest.imports;
 
 import static io.quarkiverse.raftconfig.rest.imports.Imports.IMPORT;
 import static io.quarkiverse.raftconfig.rest.imports.Imports.file;
-import static io.quarkiverse.raftconfig.rest.imports.Imports.values;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
@@ -75,7 +74,7 @@ public class HarmfulImportsChapter {
             file(format, error).post(IMPORT + "?mode=replace&skip=refused").then().statusCode(400).body("detail",
                     containsString("error response"));
         }
-        assertThat(values(store)).isEqualTo(STORED);
+        assertThat(Imports.values(store)).isEqualTo(STORED);
     }
 
     @ParameterizedTest
@@ -93,7 +92,7 @@ public class HarmfulImportsChapter {
         for (String format : FORMATS) {
             file(format, text).post(IMPORT + "?mode=replace&skip=refused").then().statusCode(400);
         }
-        assertThat(values(store)).isEqualTo(STORED);
+        assertThat(Imports.values(store)).isEqualTo(STORED);
     }
 
     @Test
@@ -105,7 +104,8 @@ public class HarmfulImportsChapter {
         file("yaml", "title: Shop\ncode: 450\nshop.town: Ulm").post(IMPORT).then().statusCode(200);
         file("properties", "orders.key={cipher}abc").post(IMPORT).then().statusCode(200);
         file("properties", "shop.name Saucers").post(IMPORT).then().statusCode(200);
-        assertThat(values(store)).containsKeys("title", "status", "type", "message").containsEntry("shop.name", "Saucers");
+        assertThat(Imports.values(store)).containsKeys("title", "status", "type", "message").containsEntry("shop.name",
+                "Saucers");
     }
 
     @Test
@@ -114,11 +114,11 @@ public class HarmfulImportsChapter {
                 .post(IMPORT + "?mode=replace&skip=refused").then().statusCode(422)
                 .body("violations.field", contains("body", "quarkus.http.port", "shop.home"));
         file("properties", "shop.token=").post(IMPORT + "?mode=replace").then().statusCode(422);
-        assertThat(values(store)).isEqualTo(STORED);
+        assertThat(Imports.values(store)).isEqualTo(STORED);
 
         // but a file that is empty on purpose removes all except secrets
         file("json", "{}").post(IMPORT + "?mode=replace&skip=refused").then().statusCode(200);
-        assertThat(values(store)).containsOnlyKeys("shop.token");
+        assertThat(Imports.values(store)).containsOnlyKeys("shop.token");
     }
 
     @Test
@@ -126,10 +126,10 @@ public class HarmfulImportsChapter {
         file("properties", "other=1").post(IMPORT + "?mode=replace&maxRemovals=1").then().statusCode(422)
                 .body("detail", containsString("would remove 2: shop.name, shop.town"));
         file("properties", "other=1").post(IMPORT + "?mode=replace&maxRemovals=-1").then().statusCode(400);
-        assertThat(values(store)).isEqualTo(STORED);
+        assertThat(Imports.values(store)).isEqualTo(STORED);
 
         file("properties", "other=1").post(IMPORT + "?mode=replace&maxRemovals=2").then().statusCode(200);
-        assertThat(values(store)).containsOnlyKeys("other", "shop.token");
+        assertThat(Imports.values(store)).containsOnlyKeys("other", "shop.token");
     }
 
     @Test
@@ -166,7 +166,7 @@ public class HarmfulImportsChapter {
             "json | {\"shop.token\": \" \"}" })
     void anEmptySecretKeepsTheStoredOne(String format, String text) {
         file(format, text).post(IMPORT).then().statusCode(200).body("changes", empty());
-        assertThat(values(store)).isEqualTo(STORED);
+        assertThat(Imports.values(store)).isEqualTo(STORED);
     }
 
     @ParameterizedTest
@@ -183,7 +183,7 @@ public class HarmfulImportsChapter {
                     .post(IMPORT + "?skip=refused").then().statusCode(200)
                     .body("skipped.name", contains("shop.token"));
         });
-        assertThat(values(store)).isEqualTo(STORED);
+        assertThat(Imports.values(store)).isEqualTo(STORED);
     }
 
     @ParameterizedTest
@@ -197,7 +197,7 @@ public class HarmfulImportsChapter {
     void aDocumentOfSpringIsOnlyForItsProfiles(String format, String lines, String names) {
         file(format, lines.replace('~', '\n')).post(IMPORT + "?mode=replace").then().statusCode(200);
 
-        Map<String, String> values = values(store);
+        Map<String, String> values = Imports.values(store);
         assertThat(values.remove("db")).isEqualTo("prod");
         assertThat(values.remove("shop.token")).isEqualTo("canary");
         assertThat(values).containsOnlyKeys(names.split(" ")).doesNotContainValue("prod");
@@ -218,8 +218,9 @@ public class HarmfulImportsChapter {
                 ports: [3]
                 """).post(IMPORT + "?mode=replace").then().statusCode(200);
 
-        assertThat(values(store)).isEqualTo(Map.of("db", "prod", "hosts[0]", "c", "%dev.ports[0]", "1", "%dev.ports[1]", "2",
-                "%qa.ports[0]", "3", "shop.token", "canary"));
+        assertThat(Imports.values(store))
+                .isEqualTo(Map.of("db", "prod", "hosts[0]", "c", "%dev.ports[0]", "1", "%dev.ports[1]", "2",
+                        "%qa.ports[0]", "3", "shop.token", "canary"));
     }
 
     @Test
@@ -229,7 +230,7 @@ public class HarmfulImportsChapter {
         file("properties", document + "%prod.db=other").post(IMPORT).then().statusCode(400);
         file("properties", document + "%dev.db=mine\ndb=weaker").post(IMPORT).then().statusCode(200);
 
-        assertThat(values(store)).containsEntry("%dev.db", "mine").hasSize(STORED.size() + 1);
+        assertThat(Imports.values(store)).containsEntry("%dev.db", "mine").hasSize(STORED.size() + 1);
     }
 
     @Test
@@ -242,7 +243,7 @@ public class HarmfulImportsChapter {
                 db=prod
                 """).post(IMPORT).then().statusCode(200);
 
-        assertThat(values(store)).containsAllEntriesOf(Map.of("%dev.db", "mine", "%qa.db", "mine", "db", "prod"));
+        assertThat(Imports.values(store)).containsAllEntriesOf(Map.of("%dev.db", "mine", "%qa.db", "mine", "db", "prod"));
     }
 
     @Test
@@ -255,7 +256,7 @@ public class HarmfulImportsChapter {
         // and a file for one profile does not replace the values of all
         file("json", "{\"spring.config.activate.on-profile\": \"dev\", \"db\": \"mine\"}").post(IMPORT + "?mode=replace").then()
                 .statusCode(400);
-        assertThat(values(store)).isEqualTo(STORED);
+        assertThat(Imports.values(store)).isEqualTo(STORED);
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.rest.imports;
 
 import static io.quarkiverse.raftconfig.rest.imports.Imports.IMPORT;
-import static io.quarkiverse.raftconfig.rest.imports.Imports.values;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.contains;
@@ -108,7 +107,7 @@ class PipelineImportsTest {
         send("team", "shop.a=1", "mode=replace&prefix=shop.").statusCode(200)
                 .body("changes.name", contains("shop.a", "shop.old"));
         send("ann", "shop.a=1", "mode=replace&prefix=shop").statusCode(200).body("changes", empty());
-        assertThat(values(store)).containsOnlyKeys("shop.a", "shopping.x", "%prod.shop.old");
+        assertThat(Imports.values(store)).containsOnlyKeys("shop.a", "shopping.x", "%prod.shop.old");
     }
 
     @Test
@@ -138,7 +137,7 @@ class PipelineImportsTest {
                     .body("drift.by", contains("ann", "ann", "ann"))
                     .body("drift.comment", contains("Night", "Broken", "Night"));
         }
-        assertThat(values(store)).isEqualTo(Map.of("shop.a", "9", "shop.c", "3", "shop.new", "9"));
+        assertThat(Imports.values(store)).isEqualTo(Map.of("shop.a", "9", "shop.c", "3", "shop.new", "9"));
 
         // when it keeps them, then the rest is imported, and they are still reported afterwards
         fromGit(next, "drift=keep").statusCode(200).body("changes.name", contains("shop.c"));
@@ -146,7 +145,7 @@ class PipelineImportsTest {
 
         // until an import overwrites them
         fromGit(next, "drift=overwrite").statusCode(200).body("drift.name", contains("shop.a", "shop.b", "shop.new"));
-        assertThat(values(store)).isEqualTo(Map.of("shop.a", "1", "shop.b", "2", "shop.c", "4"));
+        assertThat(Imports.values(store)).isEqualTo(Map.of("shop.a", "1", "shop.b", "2", "shop.c", "4"));
     }
 
     @Test
@@ -192,7 +191,7 @@ class PipelineImportsTest {
         fromGit("shop.a=1", "drift=keep").statusCode(200).body("changes", empty());
 
         // and it belongs to the other source
-        assertThat(values(store)).containsEntry("shop.moved", "2");
+        assertThat(Imports.values(store)).containsEntry("shop.moved", "2");
         send("ci", "shop.moved=3", "source=acme/other").statusCode(200);
     }
 
@@ -204,7 +203,7 @@ class PipelineImportsTest {
 
         fromGit("shop.a=3", "").statusCode(200);
 
-        assertThat(values(store)).containsEntry("shop.a", "3");
+        assertThat(Imports.values(store)).containsEntry("shop.a", "3");
     }
 
     @Test
@@ -282,7 +281,7 @@ class PipelineImportsTest {
 
         fromGit("shop.a=1\nshop.b=3", "").statusCode(200);
         fromGit("shop.a=2\nshop.b=3", "").statusCode(409).body("drift.kind", contains("PLANNED"));
-        assertThat(values(store)).containsEntry("shop.a", "9");
+        assertThat(Imports.values(store)).containsEntry("shop.a", "9");
     }
 
     @Test
@@ -394,7 +393,7 @@ class PipelineImportsTest {
                 .body("missingSecrets", nullValue()).extract().path("revision");
 
         fromGit(file, "secrets=missing").statusCode(200).body("revision", equalTo(revision));
-        assertThat(values(store)).isEqualTo(Map.of("shop.token", "rotated", "shop.password", "first"));
+        assertThat(Imports.values(store)).isEqualTo(Map.of("shop.token", "rotated", "shop.password", "first"));
 
         // and otherwise it is drift, whether or not the file has guessed the value
         fromGit("shop.token=rotated", "").statusCode(409);
@@ -405,7 +404,7 @@ class PipelineImportsTest {
     void anElementThatMovesTakesItsSecretAlong() {
         send("ci", "u[0].name=a\nu[0].password=of-a\nu[1].name=b\nu[1].password=of-b", "secrets=missing").statusCode(200);
         send("ci", "u[0].name=b\nu[0].password=of-b", "secrets=missing").statusCode(200);
-        assertThat(values(store)).isEqualTo(Map.of("u[0].name", "b", "u[0].password", "of-b"));
+        assertThat(Imports.values(store)).isEqualTo(Map.of("u[0].name", "b", "u[0].password", "of-b"));
     }
 
     @Test
@@ -416,7 +415,7 @@ class PipelineImportsTest {
         send("ci", levels, "mode=replace&logLevels=keep").statusCode(400);
         send("ci", levels + "shop.a=1", "mode=replace&logLevels=keep").statusCode(200);
 
-        assertThat(values(store)).containsOnlyKeys("quarkus.log.category.\"org.old\".level", "shop.a");
+        assertThat(Imports.values(store)).containsOnlyKeys("quarkus.log.category.\"org.old\".level", "shop.a");
     }
 
     @Test

@@ -232,14 +232,15 @@ public class ProjectFilesApiChapter {
             for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE")) {
                 // with a byte order mark, as editors on Windows and PowerShell write it
                 ByteArrayOutputStream marked = new ByteArrayOutputStream();
-                marked.write("\ufeff".getBytes(charset));
-                marked.write(file.getValue().getBytes(charset));
+                marked.write("\ufeff".getBytes(Charset.forName(charset)));
+                marked.write(file.getValue().getBytes(Charset.forName(charset)));
                 assertRead(body(format, marked.toByteArray()));
                 assertRead(body(format, marked.toByteArray()).contentType(type(format) + ";charset=ISO-8859-1"));
             }
             // in the encoding that the request names
             for (String charset : List.of("ISO-8859-1", "windows-1252", "UTF-16")) {
-                assertRead(body(format, file.getValue().getBytes(charset)).contentType(type(format) + ";charset=" + charset));
+                assertRead(body(format, file.getValue().getBytes(Charset.forName(charset)))
+                        .contentType(type(format) + ";charset=" + charset));
             }
             // in another encoding
             take(format, file.getValue().getBytes(StandardCharsets.ISO_8859_1)).statusCode(400)
@@ -269,8 +270,9 @@ public class ProjectFilesApiChapter {
     @Test
     void aSingleValueIsDecodedInTheSameWay() {
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
-            given().spec(body("properties", "\ufeffGr\u00fc\u00dfe".getBytes(charset))).put(LIST + "/a").then().body("value",
-                    equalTo("Gr\u00fc\u00dfe"));
+            given().spec(body("properties", "\ufeffGr\u00fc\u00dfe".getBytes(charset))).put(LIST + "/a").then()
+                    .body("value",
+                            equalTo("Gr\u00fc\u00dfe"));
         }
     }
 

@@ -214,7 +214,7 @@ class StartupValuesTest {
     public static class Opening {
         void begin(@Observes StartupEvent opening, @ConfigProperty(name = "opening.hour", defaultValue = "8") int hour,
                 @ConfigProperty(name = "opening.day", defaultValue = "MONDAY") String day) {
-            var unused = DayOfWeek.valueOf(day);
+            var _ = DayOfWeek.valueOf(day);
         }
     }
 

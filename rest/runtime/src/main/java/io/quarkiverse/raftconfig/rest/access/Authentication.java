@@ -205,6 +205,7 @@ public final class Authentication {
         request.request().resume();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static void on(Context context, Runnable task) {
         if (Vertx.currentContext() == context) {
             task.run();

@@ -47,7 +47,7 @@ public final class HttpInternals {
             ChannelHandlerContext first = connection.channel().pipeline().firstContext();
             // A closed channel has none.
             if (first != null) {
-                var unused = first.close();
+                var _ = first.close();
             }
         }
     }

@@ -43,7 +43,7 @@ public final class MediaTypes {
         }
         // The ranges are sorted: the best quality first, and among equals the most specific.
         return Stream.of(offered).filter(it -> isAccepted(ranges, it))
-                .min(Comparator.comparing(it -> ranges.indexOf(range(ranges, it).orElseThrow())))
+                .min(Comparator.comparingInt(it -> ranges.indexOf(range(ranges, it).orElseThrow())))
                 .orElseThrow(() -> Problem.notAcceptable(names(offered)));
     }
 

@@ -49,7 +49,7 @@ public class WebhookLifecycle {
         return WebhookOperations.start(node, client, settings(),
                 (webhook, event, timeout) -> sender.thenCompose(it -> it.send(webhook, event, timeout)),
                 (delay, task) -> node.retrying(once -> {
-                    var unused = thread.schedule(once, delay.toMillis(), TimeUnit.MILLISECONDS);
+                    var _ = thread.schedule(once, delay.toMillis(), TimeUnit.MILLISECONDS);
                 }).execute(task));
     }
 
@@ -81,7 +81,7 @@ public class WebhookLifecycle {
         RaftConfigHolder.ifMember(member -> {
             sender.complete(new HttpWebhookSender(settings().hosts(), client.get().validator().encryption(), System.getenv(),
                     privateAuthorities(tls)));
-            var unused = operations.get();
+            var _ = operations.get();
         });
     }
 

@@ -54,14 +54,14 @@ enum ClientDialect {
             return stored;
         }
 
-        /** Only where Quarkus would change the text: other clients may know no escapes. */
+        // Only where Quarkus would change the text: other clients may know no escapes.
         @Override
         String value(String stored) {
             boolean changes = stored.contains("${") || stored.contains("$$") || stored.contains("\\$");
             return changes ? stored.replace("$", "\\$") : stored;
         }
 
-        /** Quarkus accepts gaps, and merges elements by their indexes, also with those of the application's own files. */
+        // Quarkus accepts gaps, and merges elements by their indexes, also with those of the application's own files.
         @Override
         List<SortedMap<String, String>> lists(List<SortedMap<String, String>> sources, boolean keepsKeys, LongConsumer memory) {
             return sources;

@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.rest.http.MemoryEstimates;
  * </pre>
  */
 final class SpringListMerger {
-    private static final Comparator<Segment> BY_NUMBER = Comparator.comparing((Segment it) -> it.text().length())
+    private static final Comparator<Segment> BY_NUMBER = Comparator.comparingInt((Segment it) -> it.text().length())
             .thenComparing(Segment::text);
 
     private SpringListMerger() {

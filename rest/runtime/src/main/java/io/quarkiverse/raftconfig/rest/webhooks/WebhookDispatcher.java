@@ -188,7 +188,7 @@ public final class WebhookDispatcher {
             return;
         }
         if (event != null) {
-            var unused = send(delivery.webhook(), event, TIMEOUT).thenAccept(result -> guarded(
+            var _ = send(delivery.webhook(), event, TIMEOUT).thenAccept(result -> guarded(
                     () -> goOnAfter(delivery.sent(event, result, eventsOf(delivery, state()), member.clock().nowMillis()),
                             delivery)));
         }
@@ -225,7 +225,7 @@ public final class WebhookDispatcher {
         if (!changes.isEmpty()) {
             nextSaveMillis = member.clock().nowMillis() + SAVE_INTERVAL_MILLIS;
             // If this fails, the progress is still unsaved at the next time.
-            var unused = writer.saveProgress(changes, TIMEOUT);
+            var _ = writer.saveProgress(changes, TIMEOUT);
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -272,7 +273,7 @@ public final class LogAppender {
         if (termPassed < last.term()) {
             termPassed = last.term();
             List<Position> outdated = appended.keySet().stream().filter(position -> position.term() < termPassed).toList();
-            outdated.forEach(position -> end(appended.remove(position), this::overwritten));
+            outdated.forEach(position -> end(Objects.requireNonNull(appended.remove(position)), this::overwritten));
         }
     }
 

@@ -22,7 +22,7 @@ public final class OpenRequests {
     public void add(CompletableFuture<?> answer, long deadlineMillis, String late, Consumer<String> end) {
         open.add(end);
         ThresholdTaskQueue.Slot deadline = deadlines.add(deadlineMillis, () -> end.accept(late));
-        var unused = answer.whenComplete((done, failure) -> {
+        var _ = answer.whenComplete((done, failure) -> {
             open.remove(end);
             deadlines.remove(deadline);
         });

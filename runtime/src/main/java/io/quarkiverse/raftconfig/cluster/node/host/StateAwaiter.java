@@ -39,7 +39,7 @@ public final class StateAwaiter {
         }
         CompletableFuture<@Nullable String> wait = begin(deadlineMillis);
         ThresholdTaskQueue.Slot slot = tasks.add(wanted, () -> wait.complete(null));
-        var unused = wait.whenComplete((reason, failure) -> tasks.remove(slot));
+        var _ = wait.whenComplete((reason, failure) -> tasks.remove(slot));
         return wait;
     }
 
@@ -55,7 +55,7 @@ public final class StateAwaiter {
             }
         };
         checks.add(check);
-        var unused = wait.whenComplete((reason, failure) -> checks.remove(check));
+        var _ = wait.whenComplete((reason, failure) -> checks.remove(check));
         return wait;
     }
 

@@ -58,7 +58,7 @@ final class HungDiskGate {
             ending.run();
         } else {
             endings.add(ending);
-            var unused = request.whenComplete((done, failure) -> endings.remove(ending));
+            var _ = request.whenComplete((done, failure) -> endings.remove(ending));
         }
     }
 

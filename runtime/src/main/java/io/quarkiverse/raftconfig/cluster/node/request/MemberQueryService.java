@@ -83,7 +83,7 @@ public final class MemberQueryService extends NodeComponent {
     private CompletionStage<PeerResponse> awaitApplication(long revision, long deadlineMillis) {
         CompletableFuture<List<RejectedValues>> caughtUp = receiver.catchUpWith(revision);
         if (!caughtUp.isDone()) {
-            var unused = caughtUp
+            var _ = caughtUp
                     .whenComplete(
                             (places, failure) -> NodeEventLoop.unlessStopped(() -> loop.execute(awaiter::checkConditions)));
         }

@@ -216,6 +216,7 @@ final class PeerDial {
     }
 
     /** Opens one more stream, unless the connection is gone: the client would make another one. */
+    @SuppressWarnings("ReferenceEquality")
     private void open(String path, PeerConnection established) {
         post(path).onComplete(opened -> {
             if (raft == null || opened.failed() || opened.result().connection() != raft.connection()) {

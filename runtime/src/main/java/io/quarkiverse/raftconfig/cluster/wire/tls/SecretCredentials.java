@@ -140,7 +140,7 @@ public record SecretCredentials(X509ExtendedKeyManager keyManager, X509ExtendedT
      * some tenths of a second at its first connection. For another thread, while the store opens.
      */
     public static void warmUp() {
-        var unused = TlsContexts.rehearse(of("nobody has this secret", null, new NodeId("nobody")));
+        var _ = TlsContexts.rehearse(of("nobody has this secret", null, new NodeId("nobody")));
     }
 
     /** Accepts what these authorities have certified. */

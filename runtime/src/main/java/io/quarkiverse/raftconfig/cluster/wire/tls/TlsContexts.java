@@ -78,6 +78,7 @@ public final class TlsContexts {
         this.context = contextOf(credentials.keyManager());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Context contextOf(X509ExtendedKeyManager keys) {
         X509ExtendedTrustManager servers = credentials.trustManager();
         X509ExtendedTrustManager clients = credentials.trustOfClients();
@@ -98,6 +99,7 @@ public final class TlsContexts {
     }
 
     /** With new certificates it is a new one: a handshake that has begun needs the old key. */
+    @SuppressWarnings("ReferenceEquality")
     private Context context() {
         X509ExtendedKeyManager keys = credentials.keyManager();
         if (context.keys != keys) {
@@ -227,7 +229,7 @@ public final class TlsContexts {
         /** At once: TLS would first wait until the peer has read that this end closes. */
         @Override
         public void close(ChannelHandlerContext context, ChannelPromise promise) {
-            var unused = context.close(promise);
+            var _ = context.close(promise);
         }
     }
 

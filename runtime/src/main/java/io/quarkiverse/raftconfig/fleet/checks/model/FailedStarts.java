@@ -80,6 +80,6 @@ public record FailedStarts(@Nullable InstanceStart lastGood, List<InstanceStart>
                         suspects.add(new Suspect(name, lastChange, !used.contains(name)));
                     }
                 });
-        return suspects;
+        return List.copyOf(suspects);
     }
 }

@@ -117,30 +117,20 @@ public final class FollowerProtocol {
     }
 
     private void handle(long now, FollowInput input) {
-        if (input instanceof FollowInput.Connected connected) {
-            selector.onConnected(now, connected);
-        } else if (input instanceof FollowInput.Resolved resolved) {
-            selector.onResolved(now, resolved);
-        } else if (input instanceof FollowInput.Received received) {
-            onReceived(now, received.link(), received.frame());
-        } else if (input instanceof FollowInput.Closed closed) {
-            selector.onClosed(now, closed.link());
-        } else if (input instanceof FollowInput.Unreachable unreachable) {
-            selector.onUnreachable(now, unreachable.link());
-        } else if (input instanceof FollowInput.TrialInProgress) {
-            selector.stay(now);
-        } else if (input instanceof FollowInput.HandedOver) {
-            reporter.reportAtOnce(now);
-        } else if (input instanceof FollowInput.Ask ask) {
-            requests.add(now, ask);
-        } else if (input instanceof FollowInput.ApplicationRuns runs) {
-            reporter.setApplication(runs.build(), runs.constraints());
-        } else if (input instanceof FollowInput.ConditionChanged changed) {
-            reporter.setCondition(changed.condition());
-        } else if (input instanceof FollowInput.StartChanged changed) {
-            reporter.setStart(changed.start());
-        } else if (!(input instanceof FollowInput.TimePassed)) {
-            throw new AssertionError("unhandled input: " + input);
+        switch (input) {
+            case FollowInput.Connected connected -> selector.onConnected(now, connected);
+            case FollowInput.Resolved resolved -> selector.onResolved(now, resolved);
+            case FollowInput.Received received -> onReceived(now, received.link(), received.frame());
+            case FollowInput.Closed closed -> selector.onClosed(now, closed.link());
+            case FollowInput.Unreachable unreachable -> selector.onUnreachable(now, unreachable.link());
+            case FollowInput.TrialInProgress _ -> selector.stay(now);
+            case FollowInput.HandedOver _ -> reporter.reportAtOnce(now);
+            case FollowInput.Ask ask -> requests.add(now, ask);
+            case FollowInput.ApplicationRuns runs -> reporter.setApplication(runs.build(), runs.constraints());
+            case FollowInput.ConditionChanged changed -> reporter.setCondition(changed.condition());
+            case FollowInput.StartChanged changed -> reporter.setStart(changed.start());
+            case FollowInput.TimePassed _ -> {
+            }
         }
     }
 

@@ -365,7 +365,7 @@ final class FeedServer implements ConnectedFollowers {
             FollowerRollCall open = new FollowerRollCall(feedProtocol, ++lastQuestion, call, timeoutMillis, answers);
             rollCalls.add(open);
             NodeEventLoop.Timer timer = loop.schedule(timeoutMillis, open::complete);
-            var unused = answers.thenRun(() -> {
+            var _ = answers.thenRun(() -> {
                 timer.cancel();
                 rollCalls.remove(open);
             });

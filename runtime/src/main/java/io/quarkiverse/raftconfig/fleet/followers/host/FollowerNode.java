@@ -479,7 +479,7 @@ public final class FollowerNode implements Node, Fleet {
     /** If the revision belongs to another application, a read returns its number sooner than the next sign of life. */
     private void askForRevision(long revision) {
         if (state().revision() < revision && requests.readsInProgress() == 0) {
-            var unused = requests.ask(new FeedRequest.Read(null), FeedTiming.ALIVE_MILLIS, FeedResponse.ReadAt.class);
+            var _ = requests.ask(new FeedRequest.Read(null), FeedTiming.ALIVE_MILLIS, FeedResponse.ReadAt.class);
         }
     }
 

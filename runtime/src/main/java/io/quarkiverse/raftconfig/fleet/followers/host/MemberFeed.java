@@ -84,7 +84,7 @@ public final class MemberFeed {
             }
         });
         // Followers that wait for this member accept it only with a confirmed state.
-        var unused = node.caughtUp().thenRun(() -> NodeEventLoop.unlessStopped(() -> loop.execute(() -> {
+        var _ = node.caughtUp().thenRun(() -> NodeEventLoop.unlessStopped(() -> loop.execute(() -> {
             if (!closed) {
                 publish();
             }
@@ -134,7 +134,7 @@ public final class MemberFeed {
     }
 
     private void asked(FeedLink link, FollowInput.Ask ask) {
-        var unused = CompletableFuture.completedFuture(ask.request()).thenCompose(it -> response(link, it, ask.timeoutMillis()))
+        var _ = CompletableFuture.completedFuture(ask.request()).thenCompose(it -> response(link, it, ask.timeoutMillis()))
                 .exceptionally(FeedFailures::toResponse).thenAcceptAsync(response -> {
                     server.answer(ask.returnAddress(), response);
                 }, loop::execute);

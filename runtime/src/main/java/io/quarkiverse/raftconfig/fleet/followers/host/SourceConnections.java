@@ -185,7 +185,7 @@ final class SourceConnections {
                 }
             }
 
-            /** A follower sends little. */
+            // A follower sends little.
             @Override
             public void hasRoom() {
             }

@@ -115,7 +115,7 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
 
     private void write(byte[] frame) {
         // On the heap, where the JDK encrypts. A failure also closes the channel, which is reported.
-        var unused = channel.writeAndFlush(
+        var _ = channel.writeAndFlush(
                 channel.alloc().heapBuffer(LENGTH_BYTES + frame.length).writeInt(frame.length).writeBytes(frame));
     }
 
@@ -233,7 +233,7 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
             isClosed = true;
             channel.config().setAutoRead(true);
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> {
-                var unused = ((DuplexChannel) channel).shutdownOutput();
+                var _ = ((DuplexChannel) channel).shutdownOutput();
             });
         }
     }
@@ -280,7 +280,7 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
     /** Closes the connection at once. */
     void end(String why, @Nullable Throwable failure) {
         note(why, failure);
-        var unused = channel.close();
+        var _ = channel.close();
     }
 
     /** The first reason is the cause of all others. */

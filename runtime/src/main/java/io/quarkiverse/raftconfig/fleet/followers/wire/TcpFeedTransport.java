@@ -109,7 +109,7 @@ public final class TcpFeedTransport implements FeedTransport {
     private void begin(Channel channel, Consumer<FeedLink> accepted) {
         if (served >= settings.linksMax()) {
             LOG.debugf("Closed the connection from %s: there are %d already", channel.remoteAddress(), served);
-            var unused = channel.close();
+            var _ = channel.close();
             return;
         }
         served++;
@@ -167,7 +167,7 @@ public final class TcpFeedTransport implements FeedTransport {
     public void closePort() {
         limiter.stop();
         if (listening != null) {
-            var unused = listening.close();
+            var _ = listening.close();
         }
     }
 

@@ -74,7 +74,7 @@ public final class DownstreamNodes implements TrialParticipant.Below {
             followers.get().send(link, frame, answer);
             return;
         }
-        var unused = messenger.ask(member -> Long.valueOf(link).equals(members.get(member)), FeedFrameCodec.encode(frame),
+        var _ = messenger.ask(member -> Long.valueOf(link).equals(members.get(member)), FeedFrameCodec.encode(frame),
                 limits.trialAnswerMillis()).thenAccept(answers -> answers.forEach(it -> {
                     if (FeedFrameCodec.decode(it) instanceof FeedFrame.Tried tried) {
                         answer.accept(tried);

@@ -72,6 +72,7 @@ class StoreDamageErrorsTest {
     }
 
     @Test
+    @SuppressWarnings("JUnitMethodInvoked")
     void theSameHoldsWithANewSeed(@NewSeed int seed) throws IOException {
         random = new SplittableRandom(seed);
         everyFlippedBitThatMattersIsFound();

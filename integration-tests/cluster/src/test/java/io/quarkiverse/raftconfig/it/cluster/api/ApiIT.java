@@ -196,6 +196,7 @@ class ApiIT {
     }
 
     /** @param other goes and comes back, twice */
+    @SuppressWarnings("ReferenceEquality")
     private static void changeMembers(Client client, Replica other) {
         Response members = is(200, client.ask().get("/members"));
         List<Map<String, Object>> all = members.jsonPath().getList("members");

@@ -128,7 +128,7 @@ class BlockedWorkersIT {
         for (int i = 0; i < WORKERS + QUEUE_SIZE; i++) {
             requestOrders();
         }
-        var unused = load.scheduleWithFixedDelay(this::requestOrders, 0, 500, TimeUnit.MILLISECONDS);
+        var _ = load.scheduleWithFixedDelay(this::requestOrders, 0, 500, TimeUnit.MILLISECONDS);
         soon().until(() -> cluster.replicas().stream().allMatch(it -> waitingQueries(it) == WORKERS));
     }
 
@@ -137,7 +137,7 @@ class BlockedWorkersIT {
             HttpRequest read = HttpRequest.newBuilder(replica.uri().resolve("/raft-config/v1/properties"))
                     .headers("Authorization", LOGIN, "Session", "of the operator").build();
             for (int i = 0; i < READS_IN_FILTER; i++) {
-                var unused = customers.sendAsync(read, BodyHandlers.discarding());
+                var _ = customers.sendAsync(read, BodyHandlers.discarding());
             }
         }
         soon().until(() -> cluster.replicas().stream().allMatch(it -> waitingQueries(it) == WORKERS + READS_IN_FILTER));
@@ -145,7 +145,7 @@ class BlockedWorkersIT {
 
     private void requestOrders() {
         for (Replica replica : cluster.replicas()) {
-            var unused = customers.sendAsync(HttpRequest.newBuilder(replica.uri().resolve("/orders")).build(),
+            var _ = customers.sendAsync(HttpRequest.newBuilder(replica.uri().resolve("/orders")).build(),
                     BodyHandlers.discarding());
         }
     }

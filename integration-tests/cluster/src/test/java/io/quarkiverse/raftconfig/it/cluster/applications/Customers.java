@@ -37,11 +37,11 @@ final class Customers implements AutoCloseable {
 
     Customers(List<Replica> replicas) {
         this.replicas = List.copyOf(replicas);
-        var unused = thread.scheduleAtFixedRate(() -> replicas.forEach(this::pay), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleAtFixedRate(() -> replicas.forEach(this::pay), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void pay(Replica replica) {
-        var unused = http.sendAsync(HttpRequest.newBuilder(replica.uri().resolve("/shop/payments")).timeout(PATIENCE)
+        var _ = http.sendAsync(HttpRequest.newBuilder(replica.uri().resolve("/shop/payments")).timeout(PATIENCE)
                 .POST(BodyPublishers.ofString(replica.id())).build(), BodyHandlers.ofString())
                 .whenComplete((response, failure) -> ended(replica, response, failure));
     }

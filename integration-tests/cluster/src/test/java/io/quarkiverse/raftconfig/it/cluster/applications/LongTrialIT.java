@@ -48,7 +48,7 @@ class LongTrialIT {
         store.start();
         orders.start();
         orders.awaitReady(Cluster.START_TIMEOUT);
-        var unused = customers.scheduleWithFixedDelay(() -> orders.get("/orders"), 0, 500, TimeUnit.MILLISECONDS);
+        var _ = customers.scheduleWithFixedDelay(() -> orders.get("/orders"), 0, 500, TimeUnit.MILLISECONDS);
         Replica coordinator = store.replicas().get(0);
         int port = Ports.free();
         Shell shell = new Shell(home);

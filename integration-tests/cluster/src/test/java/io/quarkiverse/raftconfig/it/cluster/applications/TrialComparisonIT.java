@@ -54,7 +54,7 @@ class TrialComparisonIT {
         Awaitility.await().atMost(PATIENCE).until(() -> service.get("/tolls/roads/first").isSuccess()
                 && service.ask(PATIENCE, "POST", "/tolls/pay", null).isSuccess());
         assertThat(tryOut("divisor?dryRun=true", "3").status()).isEqualTo(200);
-        var unused = customers.scheduleAtFixedRate(this::request, 0, 50, TimeUnit.MILLISECONDS);
+        var _ = customers.scheduleAtFixedRate(this::request, 0, 50, TimeUnit.MILLISECONDS);
 
         // then each objection has its numbers, but neither a path nor the message of an error
         assertThat(objection("rate-limit?trial=14s", "0")).contains("\"objections\":\"refusals\"")
@@ -83,7 +83,7 @@ class TrialComparisonIT {
         HttpRequest request = number % 20 == 0
                 ? HttpRequest.newBuilder(service.uri().resolve("/tolls/pay")).POST(BodyPublishers.noBody()).build()
                 : HttpRequest.newBuilder(service.uri().resolve("/tolls/roads/canary-" + number)).build();
-        var unused = http.sendAsync(request, BodyHandlers.discarding());
+        var _ = http.sendAsync(request, BodyHandlers.discarding());
     }
 
     private String objection(String nameAndQuery, String value) {

@@ -41,7 +41,7 @@ class TrialInstancesIT {
         instances.forEach(it -> it.set("quarkus.shutdown.delay", "8s"));
         cluster.start();
         instances.forEach(it -> it.awaitReady(Cluster.START_TIMEOUT));
-        var unused = customers.scheduleWithFixedDelay(() -> pay(busy), 0, 50, TimeUnit.MILLISECONDS);
+        var _ = customers.scheduleWithFixedDelay(() -> pay(busy), 0, 50, TimeUnit.MILLISECONDS);
     }
 
     @Test

@@ -210,7 +210,7 @@ class ConnectionsPageIT {
         Requests(Replica service, PostgreSql database) {
             this.database = database;
             for (String pool : POOLS) {
-                var unused = threads.scheduleWithFixedDelay(() -> ask(service, pool), 0, 50, TimeUnit.MILLISECONDS);
+                var _ = threads.scheduleWithFixedDelay(() -> ask(service, pool), 0, 50, TimeUnit.MILLISECONDS);
             }
         }
 

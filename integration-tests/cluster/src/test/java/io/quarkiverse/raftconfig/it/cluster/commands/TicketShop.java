@@ -38,19 +38,6 @@ final class TicketShop implements AutoCloseable {
             import java.time.Duration;
             import java.util.List;
             """;
-    private static final String RESOURCE = """
-            package tix;
-            @jakarta.ws.rs.Path("/terms")
-            public class TermsResource {
-                @jakarta.inject.Inject
-                Tickets tix;
-
-                @jakarta.ws.rs.GET
-                public String terms() {
-                    return tix.countries() + " " + tix.apiKey() + " " + %s;
-                }
-            }
-            """;
     /** No replica may ever answer with one of these. The file has the names of both versions that must have a value. */
     private static final String FILE = """
             tix:
@@ -94,7 +81,7 @@ final class TicketShop implements AutoCloseable {
      */
     void write(String mapping, String inFile, String terms) throws IOException {
         NewProject.write(directory.resolve("src/main/java/tix/Tickets.java"), IMPORTS + mapping);
-        NewProject.write(directory.resolve("src/main/java/tix/TermsResource.java"), RESOURCE.formatted(terms));
+        NewProject.write(directory.resolve("src/main/java/tix/TermsResource.java"), resource(terms));
         NewProject.write(directory.resolve("src/main/resources/application.yaml"), FILE + inFile.indent(2));
     }
 
@@ -148,7 +135,7 @@ final class TicketShop implements AutoCloseable {
 
     /** From now on, a client asks each replica as soon as its port is open. */
     void watch() {
-        var unused = client.scheduleWithFixedDelay(
+        var _ = client.scheduleWithFixedDelay(
                 () -> ALL.stream().map(it -> get(it, "/terms")).filter(it -> !it.isEmpty()).forEach(answers::add), 0, 100,
                 TimeUnit.MILLISECONDS);
     }
@@ -185,5 +172,21 @@ final class TicketShop implements AutoCloseable {
     @Override
     public void close() {
         client.shutdownNow();
+    }
+
+    private static String resource(String terms) {
+        return """
+                package tix;
+                @jakarta.ws.rs.Path("/terms")
+                public class TermsResource {
+                    @jakarta.inject.Inject
+                    Tickets tix;
+
+                    @jakarta.ws.rs.GET
+                    public String terms() {
+                        return tix.countries() + " " + tix.apiKey() + " " + %s;
+                    }
+                }
+                """.formatted(terms);
     }
 }

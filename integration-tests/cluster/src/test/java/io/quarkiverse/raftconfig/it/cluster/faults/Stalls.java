@@ -20,7 +20,7 @@ final class Stalls implements AutoCloseable {
     private boolean hasStalled;
 
     private Stalls() {
-        var unused = clock.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = clock.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**

@@ -98,7 +98,7 @@ final class ServiceReads implements AutoCloseable {
 
         /** @param arguments the address of the Service with the path, and the interval in milliseconds */
         public static void main(String[] arguments) {
-            var unused = Executors.newSingleThreadScheduledExecutor().scheduleAtFixedRate(
+            var _ = Executors.newSingleThreadScheduledExecutor().scheduleAtFixedRate(
                     () -> System.out.println(banner(arguments[0])), 0, Long.parseLong(arguments[1]), TimeUnit.MILLISECONDS);
         }
 

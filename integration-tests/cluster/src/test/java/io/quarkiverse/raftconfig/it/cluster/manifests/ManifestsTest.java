@@ -242,10 +242,10 @@ class ManifestsTest {
     /** CRI-O 1.34 and Podman reject a short name if several registries could have it. */
     @Test
     void imagesNameTheirRegistry() throws IOException {
-        // given the names that a kustomization replaces, and the stages of a Dockerfile
+        // given the names that a kustomization replaces
         List<String> replaced = inAllManifests("- name: (\\S+)\\s+newName:").toList();
         Stream<String> images = inAllManifests("(?m)^(?: *image:|FROM) (\\S+)")
-                .filter(it -> !it.startsWith("java-") && !replaced.contains(it.replaceFirst(":.*", "")));
+                .filter(it -> !replaced.contains(it.replaceFirst(":.*", "")));
 
         // then all other names begin with a host, and so do the replacements
         assertThat(Stream.concat(images, inAllManifests("newName: (\\S+)"))).hasSizeGreaterThan(5)

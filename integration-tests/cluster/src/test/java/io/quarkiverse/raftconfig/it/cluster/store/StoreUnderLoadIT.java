@@ -103,7 +103,7 @@ class StoreUnderLoadIT {
     }
 
     private static void repeat(ScheduledExecutorService threads, Supplier<String> request, Queue<String> results) {
-        var unused = threads.scheduleWithFixedDelay(() -> {
+        var _ = threads.scheduleWithFixedDelay(() -> {
             try {
                 results.add(request.get());
             } catch (RuntimeException e) {

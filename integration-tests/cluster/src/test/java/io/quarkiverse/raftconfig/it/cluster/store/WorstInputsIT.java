@@ -117,7 +117,7 @@ class WorstInputsIT {
             }
         }
         cluster.start();
-        var unused = clock.scheduleAtFixedRate(
+        var _ = clock.scheduleAtFixedRate(
                 () -> writesOfOthers.add(CompletableFuture.supplyAsync(this::writeForAnotherTeam, threads)), 0, 100,
                 TimeUnit.MILLISECONDS);
     }

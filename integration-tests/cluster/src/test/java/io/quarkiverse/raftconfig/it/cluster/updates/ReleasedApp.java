@@ -49,7 +49,7 @@ final class ReleasedApp {
         Path app = directory.resolve("quarkus-app");
         try (FileChannel lock = FileChannel.open(Files.createDirectories(directory).resolve("lock"), CREATE, WRITE)) {
             // Another JVM of the tests may be building it.
-            var unused = lock.lock();
+            var _ = lock.lock();
             if (!Files.exists(app)) {
                 new ReleasedApp(commit, directory).build(repository, app);
             }

@@ -58,6 +58,7 @@ class ReleasedVersionIT {
 
     @Test
     @Tag("update")
+    @SuppressWarnings("ReferenceEquality")
     void replicasAreUpdatedAndRolledBackOneByOneWhileWritesGoOn(Fleet fleet) {
         // given three replicas of the released version that remember a key for each write, a watch, and a key that was used
         List<Replica> replicas = fleet.running(released).inPlainText().with("idempotency.keys", "100000").found("a", "b", "c");

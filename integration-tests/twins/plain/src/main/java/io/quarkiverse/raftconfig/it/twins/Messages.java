@@ -25,7 +25,7 @@ class Messages implements Shapes {
     public void behavior(Report report) {
         report.add("orders.warehouse", () -> {
             Order order = new Order(new CompletableFuture<>());
-            var unused = orders.send(order);
+            var _ = orders.send(order);
             return order.warehouse().get(1, TimeUnit.MINUTES);
         });
     }

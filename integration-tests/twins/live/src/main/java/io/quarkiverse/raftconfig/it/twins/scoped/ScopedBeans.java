@@ -69,7 +69,7 @@ class ScopedBeans implements Shapes {
 
         @PostConstruct
         void start() {
-            var unused = timer.scheduleAtFixedRate(this::name, 1, 1, TimeUnit.SECONDS);
+            var _ = timer.scheduleAtFixedRate(this::name, 1, 1, TimeUnit.SECONDS);
         }
 
         String name() {
