@@ -104,7 +104,10 @@ class LargeInputTest {
 
     @Test
     void aSmallHeapIsALimitForAResponse() throws Exception {
-        store.answer(exchange -> exchange.sendResponseHeaders(200, 400 << 20));
+        store.answer(exchange -> {
+            exchange.sendResponseHeaders(200, 400 << 20);
+            exchange.getResponseBody().flush();
+        });
 
         assertThat(runWithSmallHeap("export").failure(2)).containsPattern("The response does not fit into the \\d+M of memory");
     }

@@ -56,7 +56,7 @@ class CiScriptsTest {
     @CsvSource(delimiter = '|', textBlock = """
             helm       | v3.19.0                           | v4.2.0       | helm (4.0 or later, but before 5.0)
             helm3      | v4.2.0                            | v3.17.0      | helm3 (3.17 or later, but before 4.0)
-            node       | v20.9.0                           | v22.1.0      | node (20.19 or later)
+            node       | v24.9.0                           | v26.1.0      | node (26.0 or later)
             curl       | curl 7.68.0 (x86_64) OpenSSL/11.1 | curl 7.100.1 | curl (7.76 or later)
             jq         | jq-1.5                            | jq-1.6       | jq (1.6 or later)
             shellcheck | version: 0.8.0                    | 0.11.0       | shellcheck (0.9 or later)
