@@ -46,6 +46,8 @@ public final class RaftConfigTool {
     }
 
     public static void main(String[] args) {
+        // System.exit uses a logger, and JBoss LogManager prints an error if it is not the manager then.
+        System.getProperties().putIfAbsent("java.util.logging.manager", "org.jboss.logmanager.LogManager");
         System.exit(run(args));
     }
 
