@@ -40,6 +40,7 @@ jobs:
     secrets: inherit
     with:
       version: ${{ github.ref_name }}
+      java_version: 25
 
   command:
     needs: publish

@@ -124,7 +124,7 @@ class ReferencesTest {
     }
 
     @Test
-    void theClassThatIsFoundByItsNameExists() {
+    void theCreatorOfPropertiesCanBeCreated() {
         assertThat(QuarkusCompat.CURRENT.propertyCreator()).isNotNull();
     }
 
@@ -140,7 +140,10 @@ class ReferencesTest {
     }
 
     private static boolean exists(AccessTarget target) {
-        return target.resolveMember().filter(ReferencesTest::isAccessible).isPresent();
+        // The compiler names the interface in a call of a method that only Object declares, and ArchUnit does not resolve that.
+        return target.resolveMember().filter(ReferencesTest::isAccessible).isPresent()
+                || Stream.of(".toString()", ".hashCode()", ".equals(java.lang.Object)")
+                        .anyMatch(target.getFullName()::endsWith);
     }
 
     private static boolean isAccessible(JavaMember member) {

@@ -70,13 +70,20 @@ final class ReleasedApp {
                     "commit " + commit + " is not in the git history. In a shallow clone, run: git fetch --unshallow");
         }
         System.out.printf("building the released version, commit %s; its output goes to %s%n", commit, log);
-        if (!run(source, List.of("tar", "-xf", archive.toString())) || !run(source, BUILD)) {
+        if (!run(source, List.of("tar", "-xf", archive.toString())) || !buildDespiteWarnings(source)) {
             throw new IOException("commit " + commit + " could not be built. See " + log + ", and run this in " + source + ": "
                     + String.join(" ", BUILD));
         }
         // Only a complete build gets the name under which the next run looks for it.
         Files.move(source.resolve("integration-tests/app/target/quarkus-app"), app);
         run(directory, List.of("rm", "-rf", "source"));
+    }
+
+    /** The JDK may warn of more than the one of that time did. */
+    private boolean buildDespiteWarnings(Path source) throws IOException {
+        Path pom = source.resolve("pom.xml");
+        Files.writeString(pom, Files.readString(pom).replace("<arg>-Werror</arg>", ""));
+        return run(source, BUILD);
     }
 
     /** @return whether it succeeded */
@@ -87,6 +94,7 @@ final class ReleasedApp {
         builder.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         // The options of this run must not get into a build that later runs use.
         builder.environment().remove("MAVEN_ARGS");
+        builder.environment().remove("CI");
         Process process = builder.start();
         try {
             return process.waitFor(BUILD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS) && process.exitValue() == 0;
