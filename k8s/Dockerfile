@@ -11,7 +11,6 @@ FROM registry.access.redhat.com/ubi9/openjdk-25-runtime:1.24
 # Without UseCompressedOops, the size of pointers depends on the memory of the machine, and the JVM ignores an archive with another.
 # Before Java 25.0.5, cached machine code can crash on another processor than that of the build (JDK-8388703).
 ENV SAME_JVM="-XX:+UseCompressedOops -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching"
-ENV MAKE_ARCHIVE="-XX:AOTCacheOutput=/deployments/app.aot -Xlog:aot=error" USE_ARCHIVE="-XX:AOTCache=/deployments/app.aot"
 ARG ROOT_PATH=""
 USER 185
 COPY --chown=185 target/quarkus-app/ /deployments/
@@ -19,11 +18,11 @@ ENV JAVA_APP_JAR=/deployments/quarkus-run.jar
 # If the application needs a database or another service to start, add settings that make it start without.
 # Any answer shows that it has started: the health checks may be on the management port.
 RUN export QUARKUS_RAFT_CONFIG_NODE_ID= QUARKUS_RAFT_CONFIG_DATA_DIR=/tmp/node QUARKUS_RAFT_CONFIG_JOIN= QUARKUS_HTTP_PORT=8080 no_proxy=localhost \
-    && { JAVA_OPTS_APPEND="$SAME_JVM $MAKE_ARCHIVE -Draft-config.integration-test=true" /opt/jboss/container/java/run/run-java.sh & } \
+    && { JAVA_OPTS_APPEND="$SAME_JVM -XX:AOTCacheOutput=/deployments/app.aot -Xlog:aot=error -Draft-config.integration-test=true" /opt/jboss/container/java/run/run-java.sh & } \
     && curl -sS -o /dev/null --retry 300 --retry-delay 1 --retry-connrefused "http://localhost:8080$ROOT_PATH/q/health/ready" \
     && curl -sS -o /dev/null -X PUT -H 'Content-Type: text/plain' -d 1 "http://localhost:8080$ROOT_PATH/raft-config/v1/properties/archive.[1-300]" \
     && kill $! && { wait $! || [ $? = 143 ]; } \
-    && ls -l /deployments/app.?* && rm -rf /tmp/node
-ENV JAVA_OPTS_APPEND="$SAME_JVM $USE_ARCHIVE -Dquarkus.http.host=0.0.0.0 -Djava.util.logging.manager=org.jboss.logmanager.LogManager"
+    && ls -l /deployments/app.aot && rm -rf /tmp/node
+ENV JAVA_OPTS_APPEND="$SAME_JVM -XX:AOTCache=/deployments/app.aot -Dquarkus.http.host=0.0.0.0 -Djava.util.logging.manager=org.jboss.logmanager.LogManager"
 EXPOSE 8080 7420
 ENTRYPOINT ["/opt/jboss/container/java/run/run-java.sh"]

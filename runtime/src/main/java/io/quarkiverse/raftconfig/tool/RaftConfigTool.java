@@ -46,7 +46,7 @@ public final class RaftConfigTool {
     }
 
     public static void main(String[] args) {
-        // System.exit uses a logger, and JBoss LogManager prints an error if it is not the manager then.
+        // System.exit uses a logger, and JBoss LogManager prints an error unless this property names it as the log manager.
         System.getProperties().putIfAbsent("java.util.logging.manager", "org.jboss.logmanager.LogManager");
         System.exit(run(args));
     }

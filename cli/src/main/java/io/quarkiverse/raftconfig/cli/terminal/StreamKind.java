@@ -25,7 +25,7 @@ public enum StreamKind {
                     .join().exitValue() - FIRST_EXIT_CODE;
             return index >= 0 && index < values().length ? values()[index] : DEVICE;
         } catch (IOException noShell) {
-            return SystemKeyboard.console() == null ? PIPE : TERMINAL;
+            return System.console() == null ? PIPE : TERMINAL;
         }
     }
 }

@@ -7,8 +7,6 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * The terminal of this process. Java has no {@link Console} if standard output is redirected, as in
  * {@code $(raft-config token create)}. A shell reads the terminal then.
@@ -22,7 +20,7 @@ public final class SystemKeyboard implements Keyboard {
 
     @Override
     public Optional<String> ask(String prompt, boolean isHidden) {
-        Console console = console();
+        Console console = System.console();
         if (console == null) {
             return shell(isHidden ? READ_HIDDEN : READ, prompt);
         }
@@ -33,12 +31,6 @@ public final class SystemKeyboard implements Keyboard {
     @Override
     public Optional<String> askForPaste(String prompt) {
         return new File("/dev/tty").exists() ? shell(READ_PASTE, prompt) : ask(prompt, true);
-    }
-
-    static @Nullable Console console() {
-        // Otherwise Java 22 to 24 return a console even without a terminal.
-        System.setProperty("jdk.console", "java.base");
-        return System.console();
     }
 
     /** Empty if the script fails, or if there is no shell or terminal. */

@@ -130,7 +130,7 @@ final class NodeLifecycle {
         return new RaftCore(self, settings.raft(), from, random, command -> CommandCodec.isReadable(command.toArray()));
     }
 
-    /** The log's time of {@link NodeClock#read}. From any thread. */
+    /** The log's time that {@link NodeClock#read} returns. From any thread. */
     long logMillis() {
         return status().reads(Features.SHOWN_TIMES) ? services.appender().clock().millis() : loop.wallClockMillis();
     }

@@ -35,7 +35,7 @@ public class Parcels {
 
     @POST
     public void send() {
-        var unused = sent.send("twelve items");
+        var _ = sent.send("twelve items");
     }
 
     @Incoming("packed")

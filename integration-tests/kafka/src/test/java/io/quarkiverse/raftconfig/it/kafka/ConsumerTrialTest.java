@@ -52,7 +52,7 @@ class ConsumerTrialTest {
         HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         HttpRequest request = HttpRequest.newBuilder(uri).POST(BodyPublishers.noBody()).build();
         Set<Integer> statuses = ConcurrentHashMap.newKeySet();
-        var unused = customers.scheduleWithFixedDelay(
+        var _ = customers.scheduleWithFixedDelay(
                 () -> statuses.add(http.sendAsync(request, BodyHandlers.discarding()).join().statusCode()), 0, 200,
                 TimeUnit.MILLISECONDS);
         await().atMost(Duration.ofMinutes(3)).until(parcels::areConsumed);

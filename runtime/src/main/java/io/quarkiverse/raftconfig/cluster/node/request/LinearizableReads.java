@@ -18,8 +18,8 @@ import io.quarkiverse.raftconfig.cluster.ports.RequestFailure;
  * node has applied it, it answers from its own state. One request to the leader is in progress at a time. Reads that arrive
  * meanwhile share the next one, because its response is valid only for reads that began before it was sent. Lives on the loop.
  */
-public @SuppressWarnings("UndefinedEquals") // A future is equal only to itself.
-final class LinearizableReads extends NodeComponent {
+@SuppressWarnings("UndefinedEquals") // A future is equal only to itself.
+public final class LinearizableReads extends NodeComponent {
     private final LeaderCalls calls;
     private final LeaderCalls.Question<Long> readIndex;
     private final OpenRequests open;
