@@ -8,6 +8,7 @@ import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.InjectionPoint;
+import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import jakarta.validation.Validator;
 
@@ -66,8 +67,17 @@ public class RaftConfigProducers {
 
     @Produces
     @Singleton
-    LocalValueChecks checks(Validator validator) {
-        return RaftConfigHolder.sequence().applicationParts().checks().create(validator);
+    LocalValueChecks checks(Provider<Validator> validator) {
+        // Quarkus 3.40 needs the application's loader to create the validator. A caller in the common pool may have another.
+        Thread caller = Thread.currentThread();
+        ClassLoader before = caller.getContextClassLoader();
+        var factory = RaftConfigHolder.sequence().applicationParts().checks();
+        caller.setContextClassLoader(factory.classes());
+        try {
+            return factory.create(validator.get());
+        } finally {
+            caller.setContextClassLoader(before);
+        }
     }
 
     @Produces
