@@ -19,6 +19,7 @@ public enum StreamKind {
      *
      * @param descriptor 0 for standard input, 1 for standard output
      */
+    @SuppressWarnings("SystemConsoleNull") // Java 25 returns null without a terminal.
     public static StreamKind of(int descriptor) {
         try {
             int index = new ProcessBuilder("sh", "-c", TEST, "sh", String.valueOf(descriptor)).inheritIO().start().onExit()

@@ -19,6 +19,7 @@ public final class SystemKeyboard implements Keyboard {
     private static final String READ_PASTE = READ_HIDDEN + " && echo && stty -icanon min 0 time 5 && cat";
 
     @Override
+    @SuppressWarnings("SystemConsoleNull") // Java 25 returns null without a terminal.
     public Optional<String> ask(String prompt, boolean isHidden) {
         Console console = System.console();
         if (console == null) {
