@@ -211,13 +211,4 @@ public final class RaftConfigProcessor {
         checks.produce(new HealthBuildItem(RaftConfigLivenessCheck.class.getName(), enabled));
         checks.produce(new HealthBuildItem(RaftConfigStoreCheck.class.getName(), enabled));
     }
-
-    @BuildStep
-    @Record(ExecutionTime.RUNTIME_INIT)
-    @Consume(LoggingSetupBuildItem.class)
-    void defaultReadiness(RaftConfigBuildTimeConfig config, Capabilities capabilities, RaftConfigRecorder recorder) {
-        if (config.health().enabled() && capabilities.isPresent(Capability.SMALLRYE_HEALTH)) {
-            recorder.warnOfDefaultReadiness();
-        }
-    }
 }

@@ -350,12 +350,6 @@ public interface RaftConfigLog extends BasicLogger {
     void startsWithDeployedValues(String nodeId, String reason);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 1242, value = "This application runs in Kubernetes, and quarkus.raft-config.health.readiness is not set. If the "
-            + "cluster loses its majority, no pod is ready any more, and the Service of this application stops working, although "
-            + "the pods have their values. Set it to once, or to leader if you want that.")
-    void readinessNeedsLeader();
-
-    @LogMessage(level = Logger.Level.WARN)
     @Message(id = 2011, value = "Node %s could not write its state to quarkus.raft-config.data-dir: %s. It continues to follow. "
             + "Without that state, its next start has to reach the store. Check the disk.")
     void followerStateNotKept(String nodeId, String reason);

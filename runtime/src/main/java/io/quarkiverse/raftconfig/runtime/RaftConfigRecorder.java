@@ -12,21 +12,17 @@ import jakarta.validation.Validator;
 
 import org.eclipse.microprofile.config.ConfigProvider;
 
-import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
 import io.quarkiverse.raftconfig.runtime.boot.MappingValidator;
 import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.checks.TrialHealthMonitor;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
-import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
-import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.telemetry.NodeMetrics;
 import io.quarkiverse.raftconfig.runtime.telemetry.WriteSpans;
 import io.quarkiverse.raftconfig.runtime.trial.HttpRequestObserver;
 import io.quarkiverse.raftconfig.writes.call.CallingThread;
 import io.quarkus.arc.Arc;
-import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.ShutdownContext;
 import io.quarkus.runtime.annotations.Recorder;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -147,20 +143,6 @@ public class RaftConfigRecorder {
                     + " has no valid value, so the application does not start: the configuration has " + why + ".",
                     Set.of(name));
         }
-    }
-
-    /** The default readiness is released, so it stays. To be recorded only if the application has the readiness check. */
-    public void warnOfDefaultReadiness() {
-        SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
-        boolean isDefault = config.getConfigValue(RaftConfigSettings.key("health.readiness"))
-                .getConfigSourceOrdinal() == Integer.MIN_VALUE;
-        boolean needsWarning = isDefault && config.getOptionalValue("KUBERNETES_SERVICE_HOST", String.class).isPresent();
-        RaftConfigHolder.ifRunning(start -> {
-            ValidatedSettings settings = start.node().settings();
-            if (needsWarning && settings.launchMode() == LaunchMode.NORMAL && settings.application().isEmpty()) {
-                RaftConfigLog.LOG.readinessNeedsLeader();
-            }
-        });
     }
 
     public Consumer<MetricsFactory> metrics() {

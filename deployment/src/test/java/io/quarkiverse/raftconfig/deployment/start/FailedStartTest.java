@@ -31,6 +31,7 @@ class FailedStartTest {
             .setBeforeAllCustomizer(() -> StoredState.write(DIRECTORY, "a", List.of("b"), Map.of()))
             .overrideRuntimeConfigKey("quarkus.raft-config.data-dir", DIRECTORY.toString())
             .overrideRuntimeConfigKey("quarkus.raft-config.members", "a=127.0.0.1:" + PORT + ",b=127.0.0.1:" + Ports.free())
+            .overrideRuntimeConfigKey("quarkus.raft-config.startup.mode", "last-known")
             .overrideRuntimeConfigKey("quarkus.raft-config.peer.host", "127.0.0.1")
             .overrideRuntimeConfigKey("quarkus.raft-config.peer.port", String.valueOf(PORT))
             .assertException(failure -> {

@@ -218,7 +218,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
 
     @Override
     public Readiness readiness() {
-        return settings.readiness();
+        return settings.mapping().health().readiness();
     }
 
     @Override

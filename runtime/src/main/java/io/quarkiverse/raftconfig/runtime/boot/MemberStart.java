@@ -39,6 +39,7 @@ import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.ReplicaId;
 import io.quarkiverse.raftconfig.raft.StorageId;
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.runtime.settings.StatefulSetPods;
 import io.quarkiverse.raftconfig.runtime.settings.TlsSettings;
@@ -170,7 +171,8 @@ final class MemberStart {
                 fleet, encryption, times, certificates);
         cleanup.replaceAllBy(node::close);
         new DataDirectoryWatch(raft, store, loop, node::onFileThread).start();
-        if (pods != null && own.readiness() == Readiness.ONCE && own.mapping().health().readyIfScaledDown()) {
+        Health health = own.mapping().health();
+        if (pods != null && health.readiness() == Readiness.ONCE && health.readyIfScaledDown()) {
             new ScaleDownWatch(pods, raft, loop, node::othersWereScaledAway).start();
         }
         if (certificates != null) {

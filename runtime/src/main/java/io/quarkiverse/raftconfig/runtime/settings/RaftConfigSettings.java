@@ -28,8 +28,7 @@ public interface RaftConfigSettings {
     /**
      * The name of this application in a store that several applications share: 1 to 63 characters of `[A-Za-z0-9_-]`. With
      * `orders`, it reads the stored property `%orders.x` as `x`. That property wins against the stored `x` and `%prod.x`, and
-     * against sources with a lower ordinal, such as `application.properties`. With a name, `health.readiness` defaults to
-     * `once`.
+     * against sources with a lower ordinal, such as `application.properties`.
      */
     @ConfigDocDefault("the name in follow-token, if that is a token for one application")
     Optional<String> application();
@@ -344,15 +343,15 @@ public interface RaftConfigSettings {
 
     interface Startup {
         /**
-         * What the start of the application waits for. `last-known`: a node with data starts at once with its last known
-         * values; a node without data waits until it gets them. `prefer-current`: as `last-known`, but the node first
-         * waits up to five seconds for the current values, or longer if the process itself starts slowly. `caught-up`: every
-         * node waits until it has the current values
-         * from the leader. `best-effort`: for followers, jobs and commands. As `last-known`, but after `startup.timeout` the
-         * application starts with its deployed values, and gets the replicated ones when it reaches a member. Such a node is
-         * never a member: without `follow`, it only has the deployed values.
+         * What the start of the application waits for. A node without data always waits until it gets values.
+         * `prefer-current`: a node with data waits up to five seconds for the current values, or longer if the process itself
+         * starts slowly. After that, it starts with its last known values. `last-known`: it starts with those at once.
+         * `caught-up`: it waits until it has the current values from the leader. `best-effort`: for followers, jobs and
+         * commands. As `last-known`, but after `startup.timeout` the application starts with its deployed values, and gets the
+         * replicated ones when it reaches a member. Such a node is never a member: without `follow`, it only has the deployed
+         * values.
          */
-        @WithDefault("last-known")
+        @WithDefault("prefer-current")
         Mode mode();
 
         /** How long the start may wait. After that it fails with the reason, unless the mode is `best-effort`. */
@@ -685,13 +684,11 @@ public interface RaftConfigSettings {
 
     interface Health {
         /**
-         * When a node is ready. `leader`: when it knows a leader and has caught up. `state`: as soon as it has data, even
-         * without a leader. `once`: from the moment when it has had the current values once after its start, until it stops; a
-         * follower that can't get them is ready after five seconds with what it has. Use `once` in production: with `leader`,
-         * all replicas and followers stop being ready when the cluster loses its majority.
+         * When a node is ready. `once`: from the moment when it has had the current values once after its start, until it
+         * stops; a follower that can't get them is ready after five seconds with what it has. `leader`: while it knows a leader
+         * and has caught up, so no node is ready without a majority. `state`: as soon as it has data, even without a leader.
          */
-        @WithDefault("leader")
-        @ConfigDocDefault("leader; once if the application has a name")
+        @WithDefault("once")
         Readiness readiness();
 
         /**

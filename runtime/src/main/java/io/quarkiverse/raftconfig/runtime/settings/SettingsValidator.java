@@ -23,7 +23,6 @@ import io.quarkiverse.raftconfig.cluster.wire.tls.PeerTls;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SharedSecret;
 import io.quarkiverse.raftconfig.raft.NodeId;
-import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigSourceContext;
 import io.smallrye.config.ConfigValue;
@@ -64,7 +63,7 @@ record SettingsValidator(RaftConfigSettings settings, ConfigSourceContext contex
             throw problems.exception(missing.commands());
         }
         return new ValidatedSettings(launchMode, nodeId, members, pods, peerPort, tls, dataDir(),
-                readiness(tls), settings, seen, configured, TimeLimits.ofThisProcess());
+                settings, seen, configured, TimeLimits.ofThisProcess());
     }
 
     /** The peer port; 0 if it depends on a name that only the data directory or the host has. */
@@ -111,13 +110,6 @@ record SettingsValidator(RaftConfigSettings settings, ConfigSourceContext contex
             missing.addSecrets(problems.has("peer.secret"),
                     hasHttpApi && SettingsReader.value(context, AdminPasswordSetting.NAME) == null);
         }
-    }
-
-    private Readiness readiness(PeerTls tls) {
-        Readiness readiness = settings.health().readiness();
-        boolean isDefault = readiness == Readiness.LEADER && !isSet("health.readiness");
-        boolean hasName = settings.application().isPresent() || tls.applicationToken() != null;
-        return isDefault && hasName ? Readiness.ONCE : readiness;
     }
 
     private void checkApplication() {

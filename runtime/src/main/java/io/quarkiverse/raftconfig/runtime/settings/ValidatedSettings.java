@@ -37,7 +37,6 @@ import io.quarkiverse.raftconfig.properties.secrets.SharedSecret;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
-import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.writes.rules.TrialTerms;
 import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 import io.quarkus.runtime.LaunchMode;
@@ -52,14 +51,13 @@ import io.quarkus.runtime.configuration.MemorySize;
  * @param ownPeerPort null if it is that of the node's entry in {@code members}, until {@link #forMember}
  * @param tls how the nodes secure their connections
  * @param dataDir null for a temporary directory, the default of test mode; on a follower, null for none
- * @param readiness {@code health.readiness}, whose default depends on {@code application}
  * @param mapping all settings as they were read
  * @param initial the values of all settings that were visible when the node started
  * @param configured all names below {@code quarkus.raft-config} that are set
  * @param timeLimits those of production, unless a test has stretched them
  */
 public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, SortedMap<NodeId, String> members,
-        @Nullable StatefulSetPods pods, @Nullable Integer ownPeerPort, PeerTls tls, @Nullable Path dataDir, Readiness readiness,
+        @Nullable StatefulSetPods pods, @Nullable Integer ownPeerPort, PeerTls tls, @Nullable Path dataDir,
         RaftConfigSettings mapping, Map<String, String> initial, ConfiguredSettingNames configured, TimeLimits timeLimits) {
     public ValidatedSettings {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
@@ -73,7 +71,7 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
             port = HostAndPort.parse(members.get(self)).port();
         }
         return new ValidatedSettings(launchMode, nodeId, isAlone ? Collections.emptySortedMap() : members,
-                isAlone ? null : pods, port, tls, dataDir, readiness, mapping, initial, configured, timeLimits);
+                isAlone ? null : pods, port, tls, dataDir, mapping, initial, configured, timeLimits);
     }
 
     public boolean isUnlisted(NodeId self) {

@@ -64,7 +64,6 @@ import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.raft.ClusterId;
 import io.quarkiverse.raftconfig.runtime.RaftConfigBuilder;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
-import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkiverse.raftconfig.writes.TokenWriter;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
@@ -121,7 +120,6 @@ class ApplicationTokensTest {
             assertThat(config.getOptionalValue("%billing.db.password", String.class)).isEmpty();
             assertThat(RaftConfigHolder.running().node().state().properties()).containsOnlyKeys("%orders.db.password",
                     "shared.password", "%prod.a");
-            assertThat(RaftConfigHolder.running().readiness()).isEqualTo(Readiness.ONCE);
         } finally {
             RaftConfigHolder.stop();
         }

@@ -39,7 +39,6 @@ import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.runtime.RaftConfigBuilder;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
-import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Readiness;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.client.TestWrites;
@@ -100,15 +99,13 @@ class FollowingNodesTest {
                 .withSources(new PropertiesConfigSource(Map.of("%prod.greeting", "file",
                         "quarkus.raft-config.application", "orders", "quarkus.raft-config.node-id", "follower",
                         "quarkus.raft-config.follow", "127.0.0.1:" + memberPort, "quarkus.raft-config.peer.secret", SECRET),
-                        "file", 250))
-                .withDefaultValue("quarkus.raft-config.health.readiness", "leader");
+                        "file", 250));
         try {
             SmallRyeConfig config = new RaftConfigBuilder().configBuilder(builder).build();
             EmbeddedNode follower = RaftConfigHolder.running();
 
-            // then it has its own value, stays ready, and sees what it writes
+            // then it has its own value, and sees what it writes
             assertThat(config.getValue("greeting", String.class)).isEqualTo("own");
-            assertThat(follower.readiness()).isEqualTo(Readiness.ONCE);
             write(follower, "%orders.greeting", "new");
             await().atMost(ONE_MINUTE).until(() -> config.getValue("greeting", String.class).equals("new"));
         } finally {

@@ -58,7 +58,7 @@ class OutageTest {
     void aMemberIsReadyFromItsFirstCurrentValuesUntilItStops() throws Exception {
         // given a member that has restarted alone, and so is not ready
         foundAndStop();
-        members.start("a", Map.of("health.readiness", "once"));
+        members.start("a", Map.of());
         EmbeddedNode member = members.node("a");
         assertThat(Checks.ready(member)).startsWith("no leader is known");
 
@@ -78,7 +78,7 @@ class OutageTest {
     @Test
     void aMemberStaysReadyWhenItsDiskFails() throws IOException {
         // given a member that is ready
-        members.start("a", Map.of("health.readiness", "once"));
+        members.start("a", Map.of());
         members.write("a", "hello");
         EmbeddedNode member = members.node("a");
         await().atMost(ONE_MINUTE).until(() -> Checks.ready(member).equals(Checks.UP));
@@ -100,16 +100,16 @@ class OutageTest {
         members.start("a", serving());
 
         // when followers start
-        EmbeddedNode once = follow(Map.of("health.readiness", "once"));
-        EmbeddedNode byDefault = follow(Map.of());
+        EmbeddedNode once = follow(Map.of());
+        EmbeddedNode withLeader = follow(Map.of("health.readiness", "leader"));
 
         // then they have its values, and know that nobody confirms them
-        for (EmbeddedNode follower : List.of(once, byDefault)) {
+        for (EmbeddedNode follower : List.of(once, withLeader)) {
             assertThat(follower.status().revision()).isEqualTo(members.revision("a")).isPositive();
             assertThat(Checks.store(follower)).startsWith("no member has confirmed the values");
         }
         assertThat(Checks.ready(once)).isEqualTo(Checks.UP);
-        assertThat(Checks.ready(byDefault)).startsWith("no member has confirmed the values");
+        assertThat(Checks.ready(withLeader)).startsWith("no member has confirmed the values");
     }
 
     @Test
@@ -118,7 +118,7 @@ class OutageTest {
         long beforeMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         EmbeddedNode follower;
         try (Logged logged = Logged.forOperators()) {
-            follower = follow(Map.of("startup.mode", "best-effort", "startup.timeout", "200ms", "health.readiness", "once"));
+            follower = follow(Map.of("startup.mode", "best-effort", "startup.timeout", "200ms"));
             assertThat(logged.messages()).singleElement().asString().contains("deployed values", members.address(FEED));
         }
 
@@ -151,7 +151,7 @@ class OutageTest {
         // given two followers that have kept values which nobody confirms
         foundAndStop();
         members.start("a", serving());
-        Map<String, String> right = Map.of("health.readiness", "once", "data-dir", directory.resolve("right").toString());
+        Map<String, String> right = Map.of("data-dir", directory.resolve("right").toString());
         Map<String, String> wrong = new HashMap<>(right);
         wrong.put("data-dir", directory.resolve("wrong").toString());
         List.of(right, wrong).forEach(this::follow);

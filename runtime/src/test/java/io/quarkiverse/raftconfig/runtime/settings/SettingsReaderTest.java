@@ -38,20 +38,10 @@ class SettingsReaderTest {
         assertThat(settings.dataDir()).isEqualTo(Path.of("data/raft-config"));
         assertThat(settings.mapping().electionTimeout()).isEqualTo(Duration.ofSeconds(1));
         assertThat(settings.mapping().heartbeatInterval()).isEqualTo(Duration.ofMillis(100));
-        assertThat(settings.mapping().startup().mode()).isEqualTo(RaftConfigSettings.Startup.Mode.LAST_KNOWN);
-        assertThat(settings.mapping().health().readiness()).isEqualTo(RaftConfigSettings.Health.Readiness.LEADER);
+        assertThat(settings.mapping().startup().mode()).isEqualTo(RaftConfigSettings.Startup.Mode.PREFER_CURRENT);
+        assertThat(settings.mapping().health().readiness()).isEqualTo(RaftConfigSettings.Health.Readiness.ONCE);
         assertThat(settings.mapping().limits().valueSize().asLongValue()).isEqualTo(64 << 10);
         assertThat(settings.mapping().ordinal()).isEqualTo(270);
-    }
-
-    @Test
-    void anApplicationWithANameStaysReadyUnlessItChoosesOtherwise() {
-        assertThat(read(LaunchMode.NORMAL, Map.of()).readiness()).isEqualTo(Readiness.LEADER);
-        assertThat(read(LaunchMode.NORMAL, Map.of("application", "orders")).readiness()).isEqualTo(Readiness.ONCE);
-        for (Readiness chosen : Readiness.values()) {
-            assertThat(read(LaunchMode.NORMAL, Map.of("application", "orders", "health.readiness", chosen.name())).readiness())
-                    .isEqualTo(chosen);
-        }
     }
 
     @Test

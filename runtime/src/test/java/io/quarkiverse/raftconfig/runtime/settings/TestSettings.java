@@ -29,19 +29,21 @@ public final class TestSettings {
         return read(launchMode, settings, Map.of());
     }
 
-    /** For a node that runs on the real clock: no stall of the machine exceeds a limit, unless the test sets a short one. */
+    /**
+     * For a node that runs on the real clock: no stall of the machine exceeds a limit, unless the test sets a short one. It
+     * starts with its last known values, because without a majority it would wait for the whole long limit.
+     */
     public static ValidatedSettings patient(LaunchMode launchMode, Map<String, String> settings) {
         return patient(launchMode, settings, new TimeLimits(10));
     }
 
     public static ValidatedSettings patient(LaunchMode launchMode, Map<String, String> settings, TimeLimits limits) {
-        Map<String, String> all = new TreeMap<>(
-                Map.of("election-timeout", "10s", "startup.timeout", "60s", "shutdown.timeout", "60s"));
+        Map<String, String> all = new TreeMap<>(Map.of("election-timeout", "10s", "startup.timeout", "60s",
+                "shutdown.timeout", "60s", "startup.mode", "last-known"));
         all.putAll(settings);
         ValidatedSettings read = read(launchMode, all);
         return new ValidatedSettings(launchMode, read.nodeId(), read.members(), read.pods(), read.ownPeerPort(), read.tls(),
-                read.dataDir(),
-                read.readiness(), read.mapping(), read.initial(), read.configured(), limits);
+                read.dataDir(), read.mapping(), read.initial(), read.configured(), limits);
     }
 
     /** @param environment variables, by name */

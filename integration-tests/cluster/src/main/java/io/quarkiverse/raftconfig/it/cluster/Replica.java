@@ -287,6 +287,11 @@ public final class Replica implements AutoCloseable {
         }
     }
 
+    /** Waits until it knows a leader and has caught up. A ready node may have lost both since its start. */
+    public void awaitCurrent(Duration timeout) {
+        await("catch up", timeout, () -> get("/q/health/group/raft-config").status() == 200);
+    }
+
     private void await(String what, Duration timeout, Condition condition) {
         try {
             Awaitility.await()

@@ -38,6 +38,8 @@ class AloneTest {
             .withApplicationRoot(jar -> jar.addClasses(StoredState.class, Ports.class))
             .setBeforeAllCustomizer(() -> StoredState.write(DIRECTORY, "a", List.of("b", "c"), Map.of("greeting", "hello")))
             .overrideRuntimeConfigKey("quarkus.raft-config.data-dir", DIRECTORY.toString())
+            // The wait for the current values grows with the age of the process, which all tests share.
+            .overrideRuntimeConfigKey("quarkus.raft-config.startup.timeout", "5s")
             .overrideRuntimeConfigKey("quarkus.raft-config.peer.host", "127.0.0.1")
             .overrideRuntimeConfigKey("quarkus.raft-config.peer.port", "0")
             .overrideRuntimeConfigKey("quarkus.raft-config.members",

@@ -27,7 +27,7 @@ public class HealthChapter {
     }
 
     @ParameterizedTest
-    @CsvSource({ "started, this node has its first values", "ready, this node has the current values",
+    @CsvSource({ "started, this node has its first values", "ready, this node has caught up since its start",
             "live, this node responds", "group/raft-config, this node has the current values" })
     void showsWhatItChecksNumbersAndNamesOfNodesAndNothingElse(String check, String checks) {
         store.put("secret.of-the-shop", "hunter2");

@@ -29,8 +29,7 @@ class DeployedValuesTest {
             .overrideRuntimeConfigKey("quarkus.raft-config.node-id", "follower")
             .overrideRuntimeConfigKey("quarkus.raft-config.follow", "127.0.0.1:" + Ports.free())
             .overrideRuntimeConfigKey("quarkus.raft-config.startup.mode", "best-effort")
-            .overrideRuntimeConfigKey("quarkus.raft-config.startup.timeout", "100ms")
-            .overrideRuntimeConfigKey("quarkus.raft-config.health.readiness", "once");
+            .overrideRuntimeConfigKey("quarkus.raft-config.startup.timeout", "100ms");
 
     @ConfigProperty(name = "greeting")
     String greeting;

@@ -35,6 +35,7 @@ class DevReloadTest {
                             quarkus.raft-config.node-id=a
                             quarkus.raft-config.data-dir=%s
                             quarkus.raft-config.members=a=localhost:%s,b=localhost:%s
+                            quarkus.raft-config.startup.mode=last-known
                             quarkus.raft-config.peer.host=127.0.0.1
                             quarkus.raft-config.peer.port=%s
                             quarkus.raft-config.election-timeout=1s

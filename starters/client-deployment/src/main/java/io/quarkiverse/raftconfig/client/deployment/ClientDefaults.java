@@ -15,8 +15,6 @@ public final class ClientDefaults extends MapBackedConfigSource {
     public ClientDefaults() {
         super("quarkus-raft-config-client", Map.of(
                 "quarkus.raft-config.live", "safe",
-                "quarkus.raft-config.health.readiness", "once",
-                "quarkus.raft-config.startup.mode", "prefer-current",
                 // Without this variable, the start fails in production. An unset follow would make the service its own store.
                 "quarkus.raft-config.follow", "${QUARKUS_RAFT_CONFIG_FOLLOW}"), ORDINAL);
     }

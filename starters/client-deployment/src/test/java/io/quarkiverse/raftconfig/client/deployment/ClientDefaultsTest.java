@@ -27,7 +27,7 @@ class ClientDefaultsTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
             .withApplicationRoot(jar -> jar.addClass(Prices.class).addAsManifestResource(
-                    new StringAsset("quarkus.raft-config.health.readiness=state"), "microprofile-config.properties"))
+                    new StringAsset("quarkus.raft-config.live=safe,beans"), "microprofile-config.properties"))
             .setLogRecordPredicate(record -> record.getLevel().intValue() >= Level.WARNING.intValue()
                     && record.getLoggerName().equals("io.quarkus.config"))
             .assertLogRecords(records -> assertThat(records).as("warnings of unknown settings").isEmpty());
@@ -72,7 +72,6 @@ class ClientDefaultsTest {
 
     @Test
     void theWeakestFileOfTheApplicationWins() {
-        assertThat(config.getValue("quarkus.raft-config.health.readiness", String.class)).isEqualTo("state");
-        assertThat(config.getValue("quarkus.raft-config.startup.mode", String.class)).isEqualTo("prefer-current");
+        assertThat(config.getValue("quarkus.raft-config.live", String.class)).isEqualTo("safe,beans");
     }
 }

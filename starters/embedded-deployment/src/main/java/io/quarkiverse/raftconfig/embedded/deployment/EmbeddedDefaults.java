@@ -21,8 +21,6 @@ public final class EmbeddedDefaults extends MapBackedConfigSource {
     public EmbeddedDefaults() {
         super("quarkus-raft-config-embedded", Map.of(
                 "quarkus.raft-config.live", "safe",
-                "quarkus.raft-config.health.readiness", "once",
-                "quarkus.raft-config.startup.mode", "prefer-current",
                 "quarkus.raft-config.rest.enabled", "true",
                 "quarkus.raft-config.peer.port-from-members", "true",
                 "quarkus.shutdown.timeout", "5s"), ORDINAL);

@@ -26,7 +26,7 @@ class EmbeddedDefaultsTest {
     @RegisterExtension
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
             .withApplicationRoot(jar -> jar.addClass(Prices.class).addAsManifestResource(
-                    new StringAsset("quarkus.raft-config.health.readiness=state"), "microprofile-config.properties"))
+                    new StringAsset("quarkus.raft-config.peer.port-from-members=false"), "microprofile-config.properties"))
             .setLogRecordPredicate(record -> record.getLevel().intValue() >= Level.WARNING.intValue()
                     && record.getLoggerName().equals("io.quarkus.config"))
             .assertLogRecords(records -> assertThat(records).as("warnings of unknown settings").isEmpty());
@@ -71,7 +71,6 @@ class EmbeddedDefaultsTest {
 
     @Test
     void theWeakestFileOfTheApplicationWins() {
-        assertThat(config.getValue("quarkus.raft-config.health.readiness", String.class)).isEqualTo("state");
-        assertThat(config.getValue("quarkus.raft-config.startup.mode", String.class)).isEqualTo("prefer-current");
+        assertThat(config.getValue("quarkus.raft-config.peer.port-from-members", Boolean.class)).isFalse();
     }
 }

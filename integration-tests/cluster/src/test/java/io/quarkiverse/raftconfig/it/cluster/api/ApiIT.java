@@ -264,7 +264,7 @@ class ApiIT {
     }
 
     private static void changeMembersWhileOneStandsStill(Cluster cluster, ApiDocument document) {
-        cluster.replicas().forEach(it -> it.awaitReady(SOON));
+        cluster.replicas().forEach(it -> it.awaitCurrent(SOON));
         Client leader = new Client(document, LEADER, cluster.awaitLeader(SOON));
         Replica stays = cluster.allBut(leader.replica).get(0);
         String path = "/members/" + cluster.allBut(leader.replica).get(1).id();

@@ -42,7 +42,6 @@ class RestartMembersIT {
     static void start() {
         for (Replica replica : REPLICAS) {
             replica.supervise();
-            replica.set("quarkus.raft-config.health.readiness", "once");
             // A value that needs a restart can't be tried, so it is written without the required trial.
             replica.set("quarkus.raft-config.names.trial", "seller.currency,catalog.fees.*,shop.discount-percent");
         }

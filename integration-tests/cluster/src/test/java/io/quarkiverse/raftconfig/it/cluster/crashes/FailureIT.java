@@ -189,7 +189,7 @@ class FailureIT {
         // and soon it knows that it can do nothing alone
         await().atMost(SOON).untilAsserted(() -> putBriefly(left, "shop.news", "minority").then().statusCode(503)
                 .header("Retry-After", notNullValue()));
-        await().atMost(SOON).untilAsserted(() -> at(left).get("/q/health/ready").then().statusCode(503));
+        await().atMost(SOON).untilAsserted(() -> at(left).get("/q/health/group/raft-config").then().statusCode(503));
         at(left).queryParam("timeout", "1s").get(property("shop.banner")).then().statusCode(503);
         at(left).get("/raft-config/v1/status").then().statusCode(200).body("role", oneOf("FOLLOWER", "CANDIDATE"));
 
@@ -197,6 +197,7 @@ class FailureIT {
         assertThat(injectedBanner(left)).isEqualTo("agreed");
         at(left).queryParam("consistency", "local").get(property("shop.banner")).then().statusCode(200)
                 .body("value", is("agreed"));
+        at(left).get("/q/health/ready").then().statusCode(200);
         at(left).get("/q/health/live").then().statusCode(200);
     }
 

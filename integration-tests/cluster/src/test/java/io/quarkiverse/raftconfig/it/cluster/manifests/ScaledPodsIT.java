@@ -98,8 +98,7 @@ class ScaledPodsIT {
     void aPodThatWasRemovedStartsWithTheCurrentValues() throws IOException {
         try (ShopPods pods = new ShopPods(directory, 2, Cluster.SMALL_JVM)) {
             // given a pod that was scaled away and removed, and a later value of a plain field
-            pods.with("QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS", "1").with("quarkus.raft-config.remove-gone-after", "2s")
-                    .with("quarkus.raft-config.startup.mode", "prefer-current");
+            pods.with("QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS", "1").with("quarkus.raft-config.remove-gone-after", "2s");
             Replica first = ready(pods.scale(0, 1)).get(0);
             Replica second = ready(pods.scale(1, 2)).get(0);
             second.stop();
