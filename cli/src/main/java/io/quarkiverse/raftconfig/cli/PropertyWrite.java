@@ -72,6 +72,6 @@ final class PropertyWrite {
             return change;
         }
         return change.with("type", removes ? "REMOVE" : "UPDATE").with("old", old.at("value")).with("oldMasked",
-                old.at("masked")).with("oldStaysReadable", (change.has("masked") && !old.has("masked")) ? true : null);
+                old.at("masked"));
     }
 }

@@ -181,13 +181,12 @@ class OutputTest {
     }
 
     @Test
-    void aValueThatBecomesASecretStaysReadableInTheHistory() {
+    void aValueThatBecomesASecretIsNotShown() {
         store.at("/properties/pin", exchange -> json(exchange.getRequestMethod().equals("GET")
                 ? "{'name':'pin','value':'1234','revision':6,'version':1}"
                 : "{'name':'pin','value':null,'masked':true,'revision':7,'version':2}").send(exchange));
         user.input = "4711";
 
-        assertThat(user.run("set", "pin", "--secret").success()).contains("the old value stays readable in the history")
-                .doesNotContain("1234");
+        assertThat(user.run("set", "pin", "--secret").success()).contains("pin: (secret)").doesNotContain("1234");
     }
 }

@@ -136,7 +136,7 @@ class ArchitectureTest {
         arrows.put(".fleet.followers.wire", and(wire, "cluster.wire", "fleet.followers.ports"));
         arrows.put(".properties.secrets",
                 List.of(ROOT, ours("properties.name"), ours("raft.codec"), ours("properties.state"), "javax.crypto..",
-                        "org.jboss.logging.."));
+                        "org.jboss.logging..", "org.pcollections.."));
         arrows.put(".writes.call",
                 and(node, "cluster.node", "fleet", "fleet.followers.host", "fleet.trials.host", "fleet.followers",
                         "fleet.checks",
@@ -213,7 +213,7 @@ class ArchitectureTest {
                 // Who calls: only Quarkus knows.
                 "io.quarkus.security..", "io.quarkus.vertx.http.runtime.security.."));
         arrows.put(".rest.files", with(and(http, "rest.http"), "org.yaml.snakeyaml.."));
-        arrows.put(".rest.stream", and(http, "rest.http", "rest.access", "rest.compat"));
+        arrows.put(".rest.stream", and(http, "rest.http", "rest.access", "rest.compat", "properties.secrets"));
         arrows.put(".rest.spring", and(http, "rest.http", "rest.access", "properties.secrets", "runtime.source"));
         arrows.put(".rest.cluster",
                 and(http, "rest.http", "rest.access", "cluster.node", "fleet.trials.host", "cluster.ports", "fleet.followers",

@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
+import io.quarkiverse.raftconfig.properties.secrets.HiddenValues;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption.Choice;
 import io.quarkiverse.raftconfig.properties.state.Features;
@@ -154,10 +155,11 @@ public record StoredSecrets(RetryingNodeClient nodeClient, WriteValidator valida
                 .thenApply(outcome -> outcome instanceof Outcome.Applied ? changes.size() : 0);
     }
 
-    /** Whether the history has secrets that are not encrypted with {@code key}. */
+    /** Whether the history has secrets, or earlier values of secrets, that are not encrypted with {@code key}. */
     private boolean remembersOthers(PublishedState state, EncryptionKey key) {
+        HiddenValues hidden = encryption().hiddenIn(state);
         return state.history().newestFirst().stream().flatMap(it -> it.changes().stream())
                 .flatMap(it -> Stream.of(it.before(), it.after())).filter(Objects::nonNull)
-                .anyMatch(it -> encryption().isUnprotected(it, key));
+                .anyMatch(it -> encryption().isUnprotected(it, key) || hidden.isFromBeforeSecret(it));
     }
 }

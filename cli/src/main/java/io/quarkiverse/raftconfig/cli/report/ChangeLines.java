@@ -49,9 +49,6 @@ public final class ChangeLines {
         if (change.has("revealed")) {
             notes.add(REVEALED);
         }
-        if (change.has("oldStaysReadable")) {
-            notes.add("the old value stays readable in the history");
-        }
         // An overridden value has no effect.
         boolean isOverridden = change.has("shadowedBy") && !change.has("inactiveProfile");
         boolean isIgnored = change.has("ignoredBy") && !change.has("inactiveProfile") && !isOverridden;

@@ -28,6 +28,7 @@ import io.quarkiverse.raftconfig.properties.state.TokenScope;
  *
  * <ul>
  * <li>A value <b>in the store</b> is secret if it is encrypted, or if the {@link NameRules} say so: {@link #isStoredSecret}.
+ * {@link HiddenValues} adds the values from before a name became secret.
  * <li>A <b>new value</b>, in a write or a file, is secret if the rules say so. It is also secret if its name has had an
  * encrypted value, or a name that it can replace: {@link #isSecret}.
  * <li>A <b>deployed value</b> is secret in all these cases, and even after {@code secret=false}: {@link #isDeployedSecret}.

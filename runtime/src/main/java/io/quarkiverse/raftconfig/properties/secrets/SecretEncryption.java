@@ -49,6 +49,7 @@ public final class SecretEncryption {
     private final StateDecrypter decrypter = new StateDecrypter(this::decrypt);
     private final Set<String> missingKeysLogged = ConcurrentHashMap.newKeySet();
     private volatile @Nullable String clearTextReasonLogged;
+    private volatile @Nullable HiddenValues hidden;
     private volatile Survey survey = new Survey(null, 0, Set.of());
 
     /** The number of secrets in a state that the current key does not protect, and the keys that this node lacks. */
@@ -95,6 +96,29 @@ public final class SecretEncryption {
     /** Returns {@code stored} in clear text, or a later state that was already decrypted. */
     public DecryptedState decrypted(PublishedState stored) {
         return decrypter.of(stored);
+    }
+
+    /** What clients must not see of {@code state}, or of a later state that was already requested. */
+    public HiddenValues hiddenIn(PublishedState state) {
+        HiddenValues last = hidden;
+        HiddenValues next = last == null ? HiddenValues.in(state, names) : last.advancedTo(state);
+        hidden = next;
+        return next;
+    }
+
+    /**
+     * The same state, with the values encrypted that were readable before their names became secret. They are not left out, so
+     * that a rollback to them still works after a restore.
+     */
+    public PublishedState forBackup(PublishedState state) {
+        EncryptionKey inUse = keyInUse(state);
+        EncryptionKey key = inUse == null ? keyring.current() : inUse;
+        if (key == null) {
+            return state;
+        }
+        HiddenValues values = hiddenIn(state);
+        return state.withValues(it -> !values.isFromBeforeSecret(it) ? it.value()
+                : key.encrypt(it.name(), it.value(), Long.toString(it.revision())));
     }
 
     /** The same in clear text; null if this node can't decrypt it. */

@@ -3,9 +3,12 @@ package io.quarkiverse.raftconfig.properties.state;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -382,6 +385,27 @@ public final class PublishedState {
         var newTable = new PropertyTable(revision(), namesRevision, properties, sizeBytes(), propertiesHash());
         return new PublishedState(repairs, lastApplied, timeMillis, newTable, keys, sessions, newHistory, formerClusters,
                 secretMarks, causes);
+    }
+
+    /** The same state, in which each current or earlier record has the value that {@code values} gives it. */
+    public PublishedState withValues(Function<Property, String> values) {
+        UnaryOperator<@Nullable Property> mapped = it -> it == null ? null
+                : new Property(it.name(), values.apply(it), it.revision(), it.createdRevision(), it.version(), it.modifiedBy(),
+                        it.modifiedAt(), it.comment());
+        TreePMap<String, Property> records = table.byName();
+        for (Property stored : properties().values()) {
+            Property changed = Objects.requireNonNull(mapped.apply(stored));
+            records = changed.equals(stored) ? records : records.plus(stored.name(), changed);
+        }
+        List<Revision> revisions = history.newestFirst().stream()
+                .map(revision -> new Revision(revision.revision(), revision.by(), revision.at(), revision.comment(),
+                        revision.changes().stream()
+                                .map(it -> new PropertyChange(it.name(), mapped.apply(it.before()), mapped.apply(it.after())))
+                                .toList()))
+                .toList();
+        return new PublishedState(repairs, lastApplied, timeMillis, PropertyTable.of(revision(), namesRevision(), records),
+                keys,
+                sessions, History.EMPTY.followedBy(revisions, history), formerClusters, secretMarks, causes);
     }
 
     /** As clients see it. */

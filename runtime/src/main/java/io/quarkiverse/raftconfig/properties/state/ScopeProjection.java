@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -130,9 +131,26 @@ public final class ScopeProjection {
             if (revision.changes().stream().anyMatch(change -> scope.covers(change.name()))) {
                 history = history.upTo(revision.revision() - 1).with(cut(revision, newest),
                         all.loggedAtMillis(revision.revision()));
+                if (withholdsReadable(revision, history)) {
+                    history = History.forgottenUpTo(revision.revision());
+                }
             }
         }
         return history.upTo(newest.revision()).since(all.oldestRevision());
+    }
+
+    /**
+     * Whether {@code revision} makes a shared name secret that the holders may then not read, and {@code history} has a
+     * readable
+     * value of it. That value can't be replaced, because a holder that reconnects compares its state with the history.
+     */
+    private boolean withholdsReadable(Revision revision, History history) {
+        Set<String> withheld = revision.changes().stream().flatMap(it -> Stream.ofNullable(it.after()))
+                .filter(it -> EncryptedValue.isEncrypted(it.value()) && scope.excludesSecret(it.name()))
+                .map(it -> RecordKind.propertyOf(it.name())).collect(Collectors.toSet());
+        return !withheld.isEmpty() && history.newestFirst().stream().flatMap(it -> it.changes().stream())
+                .flatMap(it -> Stream.ofNullable(it.before()))
+                .anyMatch(it -> !EncryptedValue.isEncrypted(it.value()) && withheld.contains(RecordKind.propertyOf(it.name())));
     }
 
     private Revision cut(Revision revision, PublishedState newest) {

@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.fleet.Fleet;
+import io.quarkiverse.raftconfig.properties.secrets.HiddenValues;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
@@ -161,6 +162,11 @@ public final class ConfigClient {
     /** The state that the node has applied. Never blocks. */
     public ClientVisibleState state() {
         return nodeClient.node().state().visible();
+    }
+
+    /** The values that no response may show now. Never blocks. */
+    public HiddenValues hidden() {
+        return validator.encryption().hiddenIn(nodeClient.node().state());
     }
 
     /** The state, as fresh as {@code options} require. */

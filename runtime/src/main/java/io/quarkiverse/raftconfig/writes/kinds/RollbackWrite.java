@@ -114,7 +114,7 @@ public final class RollbackWrite extends TransactionWrite {
     /** Whether a {@link Rollback} would give a secret name a value in clear text. A transaction encrypts that value. */
     public boolean bringsBackClearText(Write write, WriteContext context) {
         return valueSources(context.stored()).filter(it -> !EncryptedValue.isEncrypted(it.value())).map(Property::name)
-                .anyMatch(context.secrets(write)::isStillSecret);
+                .anyMatch(context.secrets(write)::isMarked);
     }
 
     /** Whether a {@link Rollback} would restore or end proposals, or give a property a value that is encrypted for a plan. */

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.writes.model;
 
+import io.quarkiverse.raftconfig.Property;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class WriteSecrets {
 
     /** A property may get several values: in both branches, or now and by a plan. */
     private final Map<String, List<String>> values = new HashMap<>();
-    /** The write has {@code secret=true}, or takes the value from an encrypted one. */
+    /** The write has {@code secret=true}, or takes the value from a hidden one. */
     private final Set<String> markedByWrite = new HashSet<>();
     private final Set<String> revealed;
 
@@ -48,9 +49,16 @@ public final class WriteSecrets {
         if (write.is(Write.Option.SECRET)) {
             write.changes().stream().filter(it -> it.value() != null).map(Change::name).forEach(markedByWrite::add);
         }
-        write.kind().valueSources(context.stored()).filter(it -> EncryptedValue.isEncrypted(it.value()))
+        write.kind().valueSources(context.stored()).filter(it -> bringsSecret(it, context))
                 .forEach(it -> markedByWrite.add(RecordKind.propertyOf(it.name())));
         this.revealed = write.is(Write.Option.NOT_SECRET) ? findRevealed(context.encryption().isOn()) : Set.of();
+    }
+
+    /** Otherwise a writer could read a hidden value: make its name readable, and roll back. */
+    private static boolean bringsSecret(Property source, WriteContext context) {
+        return EncryptedValue.isEncrypted(source.value())
+                || (context.stored().secretMarks().isRevealed(RecordKind.propertyOf(source.name()))
+                        && context.encryption().hiddenIn(context.whole()).isFromBeforeSecret(source));
     }
 
     /** Without a key, even a name that is secret by the rules is stored in clear text. */

@@ -115,7 +115,7 @@ public record ApplicationReads(Fleet fleet, NameRules names) {
         for (Property property : page) {
             PropertyCheckResult propertyResult = checkResult.propertyResults().get(property.name());
             if (propertyResult != null) {
-                ObjectNode entry = EffectViews.add(PropertyViews.property(property, names), propertyResult.usage(), false)
+                ObjectNode entry = EffectViews.add(PropertyViews.current(property, names), propertyResult.usage(), false)
                         .put("effective", propertyResult.isEffective());
                 propertyResult.rejectedBy().forEach(
                         it -> entry.withArray("rejectedBy").addObject().put("place", it.place()).put("reason", it.reason()));

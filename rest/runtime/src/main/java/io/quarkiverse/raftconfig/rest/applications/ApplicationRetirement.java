@@ -103,10 +103,10 @@ public record ApplicationRetirement(Fleet fleet, ConfigClient client, WriteRespo
         ObjectNode view = Json.object().put("application", application);
         ArrayNode changes = view.putArray("changes");
         state.table().after(prefix, null)
-                .forEach(it -> changes.add(PropertyViews.change(new PropertyChange(it.name(), it, null), names)));
+                .forEach(it -> changes.add(PropertyViews.change(new PropertyChange(it.name(), it, null), client.hidden())));
         ArrayNode plans = view.putArray("plans");
         state.plans().stream().filter(it -> it.name().startsWith(prefix))
-                .forEach(it -> plans.add(PropertyViews.planned(it, names)));
+                .forEach(it -> plans.add(PropertyViews.planned(it, client.hidden())));
         ArrayNode proposals = view.putArray("proposals");
         state.proposals().stream().filter(it -> it.isBelow(prefix)).forEach(it -> proposals.add(it.revision()));
         ArrayNode tokens = view.putArray("tokens");

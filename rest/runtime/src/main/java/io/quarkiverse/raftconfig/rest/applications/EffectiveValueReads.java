@@ -146,7 +146,7 @@ public final class EffectiveValueReads {
         boolean tried = overrideResolver.isTried(name);
         boolean effective = !tried && overrideResolver.sees(property, winner);
         ObjectNode view = EffectViews
-                .add(PropertyViews.property(property, names), usageReporter.of(name), usageAnalyzer.isOfInactiveProfile(name))
+                .add(PropertyViews.current(property, names), usageReporter.of(name), usageAnalyzer.isOfInactiveProfile(name))
                 .put("effective", effective)
                 .put("protected", names.isProtected(name));
         if (effective && addRejections(view, name, rejections)) {

@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.secrets.HiddenValues;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
@@ -36,9 +37,17 @@ public final class PropertyViews {
     }
 
     /** Leaves out the value of a secret. */
-    public static ObjectNode property(Property property, NameRules rules) {
-        ObjectNode view = putValue(Json.object().put("name", property.name()), property.value(),
-                isStoredSecret(property, rules));
+    public static ObjectNode property(Property property, HiddenValues hidden) {
+        return property(property, hidden.include(property));
+    }
+
+    /** For a current property, or one that the caller has just sent. */
+    public static ObjectNode current(Property property, NameRules names) {
+        return property(property, isStoredSecret(property, names));
+    }
+
+    private static ObjectNode property(Property property, boolean isHidden) {
+        ObjectNode view = putValue(Json.object().put("name", property.name()), property.value(), isHidden);
         return view.put("revision", property.revision())
                 .put("createdRevision", property.createdRevision())
                 .put("version", property.version())
@@ -48,9 +57,9 @@ public final class PropertyViews {
     }
 
     /** As {@link #property}, with the source that has imported it. */
-    public static ObjectNode stored(Property property, ClientVisibleState state, NameRules rules) {
+    public static ObjectNode stored(Property property, ClientVisibleState state, HiddenValues hidden) {
         String source = state.operationOf(property).text(Cause.Detail.SOURCE);
-        ObjectNode view = property(property, rules);
+        ObjectNode view = property(property, hidden);
         return source == null ? view : view.put("importedFrom", source);
     }
 
@@ -95,18 +104,18 @@ public final class PropertyViews {
         });
     }
 
-    public static ObjectNode revision(Revision revision, Cause cause, NameRules rules) {
+    public static ObjectNode revision(Revision revision, Cause cause, HiddenValues hidden) {
         ObjectNode view = head(revision, cause);
         ArrayNode changes = view.putArray("changes");
         Set<String> revealed = cause.revealed();
-        revision.changes().forEach(it -> changes.add(addRevealed(change(it, rules), revealed.contains(it.name()))));
+        revision.changes().forEach(it -> changes.add(addRevealed(change(it, hidden), revealed.contains(it.name()))));
         return view;
     }
 
     /** A revision in the history of one property, and its only change in {@code revision}. */
-    public static ObjectNode propertyRevision(Revision revision, Cause cause, NameRules rules) {
+    public static ObjectNode propertyRevision(Revision revision, Cause cause, HiddenValues hidden) {
         PropertyChange change = revision.changes().get(0);
-        return addRevealed(addChange(change, head(revision, cause), rules), cause.revealed().contains(change.name()));
+        return addRevealed(addChange(change, head(revision, cause), hidden), cause.revealed().contains(change.name()));
     }
 
     /**
@@ -118,8 +127,8 @@ public final class PropertyViews {
         return isRevealed && view.hasNonNull("value") ? view.put("revealed", true) : view;
     }
 
-    public static ObjectNode change(PropertyChange change, NameRules rules) {
-        return addChange(change, Json.object().put("name", change.name()), rules);
+    public static ObjectNode change(PropertyChange change, HiddenValues hidden) {
+        return addChange(change, Json.object().put("name", change.name()), hidden);
     }
 
     public static void addDrift(ObjectNode view, List<ImportDrift> drift) {
@@ -139,24 +148,23 @@ public final class PropertyViews {
     }
 
     /** A planned change. Without {@code masked}, the value null stands for a removal. */
-    public static ObjectNode planned(PlannedChange planned, NameRules rules) {
+    public static ObjectNode planned(PlannedChange planned, HiddenValues hidden) {
         ObjectNode view = Json.object().put("name", planned.name()).put("kind", planned.kind().name());
-        String value = planned.value();
-        putValue(view, value, isStoredSecret(planned.name(), value, rules));
+        putValue(view, planned.value(), hidden.include(planned));
         Instant until = planned.until();
         return view.put("at", planned.at().toString()).put("until", until == null ? null : until.toString())
                 .put("revision", planned.revision()).put("by", planned.by()).put("comment", planned.comment());
     }
 
     /** A plan in the revision that has done something to it. */
-    public static ObjectNode event(PlanEvent event, NameRules rules) {
-        ObjectNode view = planned(event.plan(), rules).put("event", event.type().name());
+    public static ObjectNode event(PlanEvent event, HiddenValues hidden) {
+        ObjectNode view = planned(event.plan(), hidden).put("event", event.type().name());
         return event.reason() == null ? view : view.put("reason", event.reason());
     }
 
     /** A plan that the leader has dropped. */
-    public static ObjectNode dropped(PlanEvent event, NameRules rules) {
-        return planned(event.plan(), rules).put("reason", event.reason()).put("droppedAt", event.at().toString())
+    public static ObjectNode dropped(PlanEvent event, HiddenValues hidden) {
+        return planned(event.plan(), hidden).put("reason", event.reason()).put("droppedAt", event.at().toString())
                 .put("droppedRevision", event.revision());
     }
 
@@ -169,7 +177,7 @@ public final class PropertyViews {
     }
 
     /** What waits for approval, compared with the present values in {@code state}. */
-    public static ObjectNode proposal(Proposal proposal, ClientVisibleState state, NameRules rules) {
+    public static ObjectNode proposal(Proposal proposal, ClientVisibleState state, HiddenValues hidden) {
         Proposal.Options options = proposal.options();
         ObjectNode view = Json.object().put("revision", proposal.revision()).put("by", proposal.by())
                 .put("at", proposal.at().toString()).put("comment", proposal.comment()).put("trial", options.trial())
@@ -178,19 +186,20 @@ public final class PropertyViews {
             view.put("retires", proposal.retires());
         }
         state.changedSince(proposal).forEach(name -> view.withArray("changedSince").add(name));
-        proposal.names().stream().filter(rules::isForAdministrators).distinct()
+        proposal.names().stream().filter(hidden.names()::isForAdministrators).distinct()
                 .forEach(name -> view.withArray("needsAdminFor").add(name));
         ArrayNode changes = view.putArray("changes");
         Proposal.Difference difference = state.differenceOf(proposal);
-        difference.changes().forEach(it -> changes.add(change(it, rules)));
-        difference.cancelled().forEach(it -> changes.add(proposed(it, PropertyChange.Type.REMOVE, rules)));
-        difference.planned().forEach(it -> changes.add(proposed(it, PropertyChange.Type.NEW, rules)));
+        difference.changes().forEach(it -> changes.add(change(it, hidden)));
+        difference.cancelled().forEach(it -> changes.add(proposed(it, PropertyChange.Type.REMOVE, hidden)));
+        difference.planned().forEach(it -> changes.add(proposed(it, PropertyChange.Type.NEW, hidden)));
         return view;
     }
 
     /** A plan that a proposal cancels, or brings back. */
-    private static ObjectNode proposed(PlannedChange plan, PropertyChange.Type type, NameRules rules) {
-        return Json.object().put("name", plan.name()).put("type", type.name()).<ObjectNode> set("planned", planned(plan, rules))
+    private static ObjectNode proposed(PlannedChange plan, PropertyChange.Type type, HiddenValues hidden) {
+        return Json.object().put("name", plan.name()).put("type", type.name())
+                .<ObjectNode> set("planned", planned(plan, hidden))
                 .putNull("value").putNull("old");
     }
 
@@ -209,12 +218,12 @@ public final class PropertyViews {
     }
 
     /** Leaves out the values of a secret. */
-    private static ObjectNode addChange(PropertyChange change, ObjectNode view, NameRules rules) {
+    private static ObjectNode addChange(PropertyChange change, ObjectNode view, HiddenValues hidden) {
         view.put("type", change.type().name());
         Property after = change.after();
-        if (isStoredSecret(after == null ? change.before() : after, rules)) {
+        if (hidden.include(after == null ? change.before() : after)) {
             return view.putNull("value").putNull("old").put("masked", true);
-        } else if (isStoredSecret(change.before(), rules)) {
+        } else if (hidden.include(change.before())) {
             // Everybody can read the new value, so it must not look like a secret.
             return view.put("value", valueOf(after)).putNull("old").put("oldMasked", true);
         }
@@ -225,21 +234,21 @@ public final class PropertyViews {
      * The approximate size in a page. The value of a secret does not count, because the end of the page would reveal its
      * length.
      */
-    public static long sizeBytes(@Nullable Property property, NameRules rules) {
+    public static long sizeBytes(@Nullable Property property, HiddenValues hidden) {
         if (property == null) {
             return 0;
         }
-        String value = isStoredSecret(property, rules) ? "" : property.value();
+        String value = hidden.include(property) ? "" : property.value();
         return PublishedState.sizeBytes(property.name(), value, property.modifiedBy(), property.comment());
     }
 
-    public static long sizeBytes(PlannedChange plan, NameRules rules) {
-        String value = plan.value() == null || isStoredSecret(plan.name(), plan.value(), rules) ? "" : plan.value();
+    public static long sizeBytes(PlannedChange plan, HiddenValues hidden) {
+        String value = plan.value() == null || hidden.include(plan) ? "" : plan.value();
         return PublishedState.sizeBytes(plan.name(), value, plan.by(), plan.comment());
     }
 
-    public static long sizeBytes(List<PropertyChange> changes, NameRules rules) {
-        return changes.stream().mapToLong(it -> sizeBytes(it.before(), rules) + sizeBytes(it.after(), rules)).sum();
+    public static long sizeBytes(List<PropertyChange> changes, HiddenValues hidden) {
+        return changes.stream().mapToLong(it -> sizeBytes(it.before(), hidden) + sizeBytes(it.after(), hidden)).sum();
     }
 
     private static @Nullable String valueOf(@Nullable Property property) {

@@ -36,6 +36,7 @@ import io.quarkiverse.raftconfig.properties.name.FeatureFlags;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.secrets.HiddenValues;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
@@ -173,7 +174,8 @@ public final class PropertyFiles {
     }
 
     private Predicate<String> secretsIn(ConfigTable table, ApplicationFile application) {
-        return name -> SecretClassifier.isStoredSecret(table.properties().get(application.stored(name)), names);
+        HiddenValues hidden = client.hidden();
+        return name -> hidden.include(table.properties().get(application.stored(name)));
     }
 
     public Uni<ResponseBuilder> importFile(ApiCall call) {

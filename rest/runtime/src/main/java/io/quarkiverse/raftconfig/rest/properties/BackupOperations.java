@@ -77,7 +77,9 @@ public final class BackupOperations {
         return request.isDryRun() ? restored : Caller.of(call).audited("restore a backup", restored);
     }
 
-    private static ResponseBuilder file(Backup backup) {
+    private ResponseBuilder file(Backup stored) {
+        Backup backup = Backup.of(client.validator().encryption().forBackup(stored.state()), stored.clusterId(),
+                stored.nodeId(), stored.takenAtMillis());
         return Response.ok(backup.toBytes(), MediaTypes.OCTETS)
                 .header("Content-Disposition", "attachment; filename=\"raft-config-" + backup.revision() + ".backup\"")
                 .header("ETag", ETags.of(backup.revision()));

@@ -20,7 +20,6 @@ import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.command.Cause;
-import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
@@ -42,11 +41,9 @@ import io.smallrye.mutiny.Uni;
 public final class HistoryReads {
 
     private final ConfigClient client;
-    private final NameRules names;
 
     public HistoryReads(ConfigClient client) {
         this.client = client;
-        this.names = client.validator().names();
     }
 
     public Uni<ResponseBuilder> ofProperty(ApiCall call, String name) {
@@ -65,7 +62,7 @@ public final class HistoryReads {
             fill(call, view, state, before(cursor, revisions.stream()).map(it -> new Entry(it, List.of(), null)), limit,
                     it -> inHistoryOfProperty(it.revision, state.causeOf(it.revision.revision())));
             if (planned != null) {
-                view.set("planned", PropertyViews.planned(planned, names));
+                view.set("planned", PropertyViews.planned(planned, client.hidden()));
             }
             proposal.ifPresent(it -> view.put("proposal", it.revision()));
             return Responses.ok(view);
@@ -144,7 +141,7 @@ public final class HistoryReads {
             if (Math.max(from, to) > state.revision()) {
                 throw noSuchRevision(Math.max(from, to), state);
             }
-            List<PropertyChange> changes = state.diff(from, to, selection.prefix(), names::isSecret).stream()
+            List<PropertyChange> changes = state.diff(from, to, selection.prefix(), client.hidden()::concern).stream()
                     .filter(it -> selection.has(it.name())).toList();
             call.memory().add(MemoryEstimates.ofShown(changes));
             return difference(from, to, changes);
@@ -154,7 +151,7 @@ public final class HistoryReads {
     private ResponseBuilder difference(long from, long to, List<PropertyChange> changes) {
         ObjectNode view = Json.object().put("from", from).put("to", to);
         ArrayNode list = view.putArray("changes");
-        changes.forEach(it -> list.add(PropertyViews.change(it, names)));
+        changes.forEach(it -> list.add(PropertyViews.change(it, client.hidden())));
         return Responses.ok(view);
     }
 
@@ -188,8 +185,8 @@ public final class HistoryReads {
                 view.withArray("tried").add(entry.revision.revision());
             }
             bytes += entry.proposal == null ? 0 : entry.proposal.names().stream().mapToLong(String::length).sum();
-            bytes += PropertyViews.sizeBytes(entry.revision.changes(), names)
-                    + entry.plans.stream().mapToLong(it -> PropertyViews.sizeBytes(it.plan(), names)).sum();
+            bytes += PropertyViews.sizeBytes(entry.revision.changes(), client.hidden())
+                    + entry.plans.stream().mapToLong(it -> PropertyViews.sizeBytes(it.plan(), client.hidden())).sum();
         }
     }
 
@@ -199,7 +196,7 @@ public final class HistoryReads {
     }
 
     private ObjectNode inHistoryOfProperty(Revision revision, Cause cause) {
-        return withMaker(PropertyViews.propertyRevision(revision, cause, names), cause);
+        return withMaker(PropertyViews.propertyRevision(revision, cause, client.hidden()), cause);
     }
 
     private static ObjectNode withMaker(ObjectNode view, Cause cause) {
@@ -208,7 +205,7 @@ public final class HistoryReads {
 
     private ObjectNode view(Entry entry, ClientVisibleState state) {
         Cause cause = state.causeOf(entry.revision.revision());
-        ObjectNode view = withMaker(PropertyViews.revision(entry.revision, cause, names), cause);
+        ObjectNode view = withMaker(PropertyViews.revision(entry.revision, cause, client.hidden()), cause);
         Proposal proposal = entry.proposal;
         if (proposal != null) {
             String event = proposal.revision() == entry.revision.revision() ? "proposed"
@@ -219,7 +216,7 @@ public final class HistoryReads {
         }
         if (!entry.plans.isEmpty()) {
             ArrayNode list = view.putArray("plans");
-            entry.plans.forEach(it -> list.add(PropertyViews.event(it, names)));
+            entry.plans.forEach(it -> list.add(PropertyViews.event(it, client.hidden())));
         }
         return view;
     }

@@ -49,10 +49,10 @@ public final class PlanOperations {
             call.memory().add(plans.stream().mapToLong(it -> MemoryEstimates.ofShown(it.name(), it.value())));
             ObjectNode view = Json.object().put("revision", state.revision());
             ArrayNode list = view.putArray("plans");
-            plans.forEach(it -> list.add(PropertyViews.planned(it, names)));
+            plans.forEach(it -> list.add(PropertyViews.planned(it, client.hidden())));
             ArrayNode dropped = view.putArray("dropped");
             state.droppedPlans().stream().filter(it -> isShown(it, selection, caller.rights())).limit(DROPPED_MAX)
-                    .forEach(it -> dropped.add(PropertyViews.dropped(it, names)));
+                    .forEach(it -> dropped.add(PropertyViews.dropped(it, client.hidden())));
             return Responses.ok(view);
         });
     }
@@ -76,7 +76,7 @@ public final class PlanOperations {
                     if (written.proposal() != null) {
                         return writeResponses.proposed(request, written, Json.object());
                     }
-                    ObjectNode view = PropertyViews.planned(written.cancelled().get(0), names);
+                    ObjectNode view = PropertyViews.planned(written.cancelled().get(0), client.hidden());
                     return Uni.createFrom().item(Responses.ok(request.isDryRun() ? view.put("dryRun", true) : view));
                 });
     }

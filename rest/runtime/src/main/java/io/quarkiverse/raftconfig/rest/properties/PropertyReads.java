@@ -18,8 +18,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.ReadOptions;
-import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.rest.access.Caller;
@@ -40,11 +38,9 @@ import io.smallrye.mutiny.Uni;
 /** Reads properties: a list in pages, or one by name. */
 public final class PropertyReads {
     private final ConfigClient client;
-    private final NameRules names;
 
     public PropertyReads(ConfigClient client) {
         this.client = client;
-        this.names = client.validator().names();
     }
 
     public Uni<ResponseBuilder> list(ApiCall call) {
@@ -116,14 +112,14 @@ public final class PropertyReads {
             if (list.size() == limit || bytes > PropertyViews.PAGE_BYTES) {
                 break;
             }
-            ObjectNode one = PropertyViews.stored(property, client.state(), names);
+            ObjectNode one = PropertyViews.stored(property, client.state(), client.hidden());
             Long proposal = proposals.get(property.name());
             if (proposal != null) {
                 one.put("proposal", proposal);
             }
             PlannedChange planned = plans.get(property.name());
-            list.add(planned == null ? one : one.set("planned", PropertyViews.planned(planned, names)));
-            bytes += PropertyViews.sizeBytes(property, names);
+            list.add(planned == null ? one : one.set("planned", PropertyViews.planned(planned, client.hidden())));
+            bytes += PropertyViews.sizeBytes(property, client.hidden());
         }
         ResponseBuilder response = Response.ok().type(MediaTypes.JSON).header("ETag", ETags.of(table.revision()));
         if (properties.size() > list.size()) {
@@ -149,8 +145,8 @@ public final class PropertyReads {
         if (ETags.name(headers.getRequestHeader("If-None-Match"), property.revision(), representation)) {
             return Response.notModified().header("ETag", etag);
         } else if (type.equals(MediaTypes.JSON)) {
-            return Responses.ok(PropertyViews.stored(property, client.state(), names)).header("ETag", etag);
-        } else if (SecretClassifier.isStoredSecret(property, names)) {
+            return Responses.ok(PropertyViews.stored(property, client.state(), client.hidden())).header("ETag", etag);
+        } else if (client.hidden().include(property)) {
             throw Problem.notAcceptable("application/json, without the value: " + name + " is secret");
         }
         return Response.ok(property.value(), "text/plain;charset=UTF-8").header("ETag", etag);

@@ -22,8 +22,6 @@ import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
 import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
-import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.rejection.CodedReason;
@@ -58,7 +56,6 @@ public final class ProposalOperations {
 
     private final WriteResponses writeResponses;
     private final ConfigClient client;
-    private final NameRules names;
     private final Function<String, Uni<?>> requireStopped;
 
     /** @param requireStopped fails while the application with that name runs */
@@ -67,7 +64,6 @@ public final class ProposalOperations {
         this.requireStopped = requireStopped;
         this.writeResponses = writeResponses;
         this.client = client;
-        this.names = client.validator().names();
     }
 
     public Uni<ResponseBuilder> list(ApiCall call) {
@@ -80,7 +76,8 @@ public final class ProposalOperations {
             ObjectNode view = Json.object().put("revision", state.revision());
             ArrayNode list = view.putArray("proposals");
             open.forEach(it -> list
-                    .add(withFailedTrial(withConfirmed(PropertyViews.proposal(it, state, names), it, state), it.revision())));
+                    .add(withFailedTrial(withConfirmed(PropertyViews.proposal(it, state, client.hidden()), it, state),
+                            it.revision())));
             ArrayNode ended = view.putArray("ended");
             state.narrowedTo(prefix).endedProposals().filter(it -> isShown.test(it.proposal()))
                     .map(it -> ended(it, state.causeOf(it.end().revision()))).flatMap(Optional::stream).limit(ENDED_MAX)
@@ -108,7 +105,7 @@ public final class ProposalOperations {
     private boolean keepsValue(PropertyChange change) {
         Property before = change.before();
         Property after = change.after();
-        return before != null && after != null && !SecretClassifier.isStoredSecret(before, names)
+        return before != null && after != null && !client.hidden().include(before)
                 && before.value().equals(after.value());
     }
 
@@ -248,7 +245,7 @@ public final class ProposalOperations {
                     .with(Write.Option.DRY_RUN, isDryRun);
             return client.write(end).map(done -> {
                 ObjectNode view = Json.object();
-                view.set("proposal", PropertyViews.proposal(proposal, state, names));
+                view.set("proposal", PropertyViews.proposal(proposal, state, client.hidden()));
                 return Responses.ok(isDryRun ? view.put("dryRun", true) : view);
             });
         });

@@ -124,13 +124,13 @@ public final class WriteResponses {
         Supplier<OverrideResolver.@Nullable Winner> winner = () -> property == null ? null
                 : request.isDryRun() ? write.winner(property) : winnerNow(property, state);
         ObjectNode view = withEffect(property == null ? PropertyViews.removal(result.name(), revision, result.existed())
-                : PropertyViews.property(property, names), result.name(), write, winner);
+                : PropertyViews.current(property, names), result.name(), write, winner);
         if (property != null) {
             addNotes(request, view, property, !wasStored(result), write);
         }
         PlannedChange planned = state.planOf(result.name());
         if (planned != null && planned.revision() == revision) {
-            view.set("planned", PropertyViews.planned(planned, names));
+            view.set("planned", PropertyViews.planned(planned, client.hidden()));
         }
         return PropertyViews.addRevealed(view, completed.revealed().contains(result.name()));
     }
@@ -148,7 +148,7 @@ public final class WriteResponses {
         ArrayNode list = view.putArray("changes");
         for (PropertyChange change : changes) {
             Property property = change.after();
-            ObjectNode item = withEffect(PropertyViews.change(change, names), change.name(), write,
+            ObjectNode item = withEffect(PropertyViews.change(change, client.hidden()), change.name(), write,
                     () -> property == null ? null : write.winner(property));
             if (property != null) {
                 addNotes(request, item, property, change.before() == null, write);
@@ -191,7 +191,7 @@ public final class WriteResponses {
         if (changes != null) {
             JsonNode results = withResults(request, completed, view).withArray("changes");
             for (int i = 0; i < changes.size(); i++) {
-                ((ObjectNode) results.get(i)).setAll(PropertyViews.change(changes.get(i), names));
+                ((ObjectNode) results.get(i)).setAll(PropertyViews.change(changes.get(i), client.hidden()));
             }
         }
         return response(request, completed, 201, completed.applied().revision(), withPlans(completed, view));
@@ -200,7 +200,7 @@ public final class WriteResponses {
     /** Adds what a rollback or an undo does to plans. */
     ObjectNode withPlans(CompletedWrite completed, ObjectNode view) {
         completed.plans().forEach(event -> view.withArray("plans")
-                .add(PropertyViews.addApproval(PropertyViews.event(event, names), event.plan().name(), names)));
+                .add(PropertyViews.addApproval(PropertyViews.event(event, client.hidden()), event.plan().name(), names)));
         return view;
     }
 
@@ -219,7 +219,7 @@ public final class WriteResponses {
     public Uni<ResponseBuilder> proposed(WriteRequest request, CompletedWrite completed, ObjectNode view) {
         Proposal proposal = Objects.requireNonNull(completed.proposal());
         ClientVisibleState state = node.state().visible();
-        ObjectNode proposed = PropertyViews.proposal(proposal, state, names);
+        ObjectNode proposed = PropertyViews.proposal(proposal, state, client.hidden());
         Collection<PropertyChange> changes = state.differenceOf(proposal).changes();
         Map<String, @Nullable Property> values = valuesAfter(changes);
         EffectViews.OfWrite write = effectsOf(changes, completed.checkResults());
@@ -242,7 +242,7 @@ public final class WriteResponses {
                 .add(view.withArray("startProblems").addObject().put("name", problem.name()), "message", problem.reason()));
         if (!completed.cancelled().isEmpty()) {
             ArrayNode list = view.putArray("cancelled");
-            completed.cancelled().forEach(it -> list.add(PropertyViews.planned(it, names)));
+            completed.cancelled().forEach(it -> list.add(PropertyViews.planned(it, client.hidden())));
         }
         return response(request, status, revision, view);
     }

@@ -8,14 +8,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 import io.quarkiverse.raftconfig.ConfigSnapshot;
+import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.command.Cause;
-import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.secrets.HiddenValues;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.http.Json;
@@ -32,12 +36,12 @@ final class EventEncoder {
     /** Each connection keeps a copy of what its client has not read yet, so a larger change is encoded in parts. */
     private static final long SHARED_BYTES_MAX = 128 << 10;
 
-    private final NameRules rules;
+    private final Supplier<HiddenValues> hidden;
     private final Map<String, Buffer> cache = new LinkedHashMap<>();
     private long bytes;
 
-    EventEncoder(NameRules rules) {
-        this.rules = rules;
+    EventEncoder(Supplier<HiddenValues> hidden) {
+        this.hidden = hidden;
     }
 
     /**
@@ -55,18 +59,29 @@ final class EventEncoder {
                     head(Long.toString(revision.revision()), "change")
                             .appendString(fields.substring(0, fields.length() - 1) + ",\"changes\":["),
                     selected.iterator(),
-                    it -> element("change", revision.revision(), it.name(),
-                            () -> PropertyViews.addRevealed(PropertyViews.change(it, rules), revealed.contains(it.name()))));
+                    it -> element("change" + masks(List.of(it)), revision.revision(), it.name(),
+                            () -> PropertyViews.addRevealed(PropertyViews.change(it, hidden.get()),
+                                    revealed.contains(it.name()))));
         }
-        return List.of(cached("event " + revision.revision() + " " + selection.prefix(),
-                () -> event(Long.toString(revision.revision()), "change", PropertyViews.revision(revision, cause, rules))))
+        return List.of(cached("event" + masks(selected) + " " + revision.revision() + " " + selection.prefix(),
+                () -> event(Long.toString(revision.revision()), "change",
+                        PropertyViews.revision(revision, cause, hidden.get()))))
                 .iterator();
+    }
+
+    /** A part of the key in the cache, because a value that was sent to one watch may be hidden from a later one. */
+    private String masks(List<PropertyChange> changes) {
+        return changes.stream().map(it -> mask(it.before()) + mask(it.after())).collect(Collectors.joining());
+    }
+
+    private String mask(@Nullable Property property) {
+        return hidden.get().include(property) ? "-" : "+";
     }
 
     private boolean isLarge(List<PropertyChange> changes) {
         long bytes = 0;
         for (Iterator<PropertyChange> left = changes.iterator(); left.hasNext() && bytes <= SHARED_BYTES_MAX;) {
-            bytes += PropertyViews.sizeBytes(List.of(left.next()), rules);
+            bytes += PropertyViews.sizeBytes(List.of(left.next()), hidden.get());
         }
         return bytes > SHARED_BYTES_MAX;
     }
@@ -124,7 +139,8 @@ final class EventEncoder {
                 head(revision, "snapshot").appendString("{\"revision\":" + revision + ",\"clusterId\":"
                         + (clusterId.isEmpty() ? "null" : "\"" + clusterId + "\"") + ",\"properties\":["),
                 snapshot.properties().values().stream().filter(it -> selection.has(it.name())).iterator(),
-                it -> element("property", it.revision(), it.name(), () -> PropertyViews.stored(it, state, rules)));
+                it -> element("property" + mask(it), it.revision(), it.name(),
+                        () -> PropertyViews.stored(it, state, hidden.get())));
     }
 
     /** Encodes an event that ends with a list. It may be larger than the write queue of a connection should be. */

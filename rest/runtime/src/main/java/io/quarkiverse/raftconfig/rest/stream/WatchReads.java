@@ -40,7 +40,7 @@ public final class WatchReads {
         this.responses = responses;
         this.client = client;
         this.intervals = intervals;
-        this.encoder = new EventEncoder(client.validator().names());
+        this.encoder = new EventEncoder(client::hidden);
     }
 
     public Uni<ResponseBuilder> watch(ApiCall call) {

@@ -15,13 +15,16 @@ import io.quarkiverse.raftconfig.PropertyChange;
 import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.secrets.HiddenValues;
+import io.quarkiverse.raftconfig.properties.state.ConfigState;
 import io.quarkiverse.raftconfig.rest.access.PropertySelection;
 import io.quarkiverse.raftconfig.rest.http.PropertyViews;
 import io.vertx.core.buffer.Buffer;
 
 /** A watch needs little memory of its own, however large its events are. */
 class EventEncoderTest {
-    private final EventEncoder encoder = new EventEncoder(NameRules.DEFAULTS);
+    private final HiddenValues hidden = HiddenValues.in(new ConfigState().published(), NameRules.DEFAULTS);
+    private final EventEncoder encoder = new EventEncoder(() -> hidden);
 
     @Test
     void allWatchesShareASmallChange() {
@@ -40,7 +43,7 @@ class EventEncoderTest {
 
         assertThat(parts).allMatch(it -> it.length() < 100_000);
         assertThat(parts.stream().map(Buffer::toString).collect(Collectors.joining())).isEqualTo(
-                "id: 100\nevent: change\ndata: " + PropertyViews.revision(revision, Cause.CHANGE, NameRules.DEFAULTS) + "\n\n");
+                "id: 100\nevent: change\ndata: " + PropertyViews.revision(revision, Cause.CHANGE, hidden) + "\n\n");
     }
 
     @Test

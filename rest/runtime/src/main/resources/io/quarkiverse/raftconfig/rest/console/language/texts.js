@@ -257,11 +257,10 @@ export const texts = {
             'The property will be removed. Then a shared value applies, if there is one, or the deployed value.',
         secret: 'Secret',
         noLongerSecret: 'This secret was made readable.',
-        secretHint: 'It is stored encrypted, and never shown again. Later values are secret too.',
+        secretHint: 'It is stored encrypted, and never shown again. Earlier and later values are secret too.',
         reveal: 'Stop keeping this property secret',
         revealHint:
             'Everybody who may read the property will see this value and later ones, unless the name itself makes it a secret. Earlier values stay hidden.',
-        clearInHistory: 'Earlier values stay readable in the history.',
         secretsAlone:
             'A value that becomes secret or readable can’t be saved together with other values. Save it on its own page first.',
         readOnly: 'You may read this property, but not change it.',
@@ -1079,11 +1078,10 @@ export const texts = {
             'Der Wert wird entfernt. Dann gilt ein gemeinsamer Wert, falls es einen gibt, sonst der ausgelieferte.',
         secret: 'Geheim',
         noLongerSecret: 'Dieser geheime Wert wurde lesbar gemacht.',
-        secretHint: 'Der Wert wird verschlüsselt und nie wieder gezeigt. Auch spätere Werte sind geheim.',
+        secretHint: 'Der Wert wird verschlüsselt und nie wieder gezeigt. Auch frühere und spätere Werte sind geheim.',
         reveal: 'Diesen Wert nicht mehr geheim halten',
         revealHint:
             'Alle Lesenden sehen diesen und spätere Werte, außer wenn schon der Name ihn geheim macht. Frühere Werte bleiben verborgen.',
-        clearInHistory: 'Frühere Werte bleiben im Verlauf lesbar.',
         secretsAlone:
             'Ein Wert, der geheim oder lesbar wird, lässt sich nicht zusammen mit anderen speichern. Speichere ihn zuerst auf seiner eigenen Seite.',
         readOnly: 'Du darfst diesen Wert lesen, aber nicht ändern.',

@@ -9,7 +9,7 @@ import { isFlag } from '../model/flags.js';
  * @param {import('../app.js').App} app
  * @param {import('../model/properties.js').Property} property
  */
-export function secretField({ choice, drafts, properties }, { name, masked, revision }) {
+export function secretField({ choice, drafts, properties }, { name, masked }) {
     const isSecret = drafts.secrets.has(name);
     // A log level or a switch has only a few possible values.
     const isChoice = properties.declarations(name).some(({ values }) => values) || isFlag(properties, name);
@@ -23,7 +23,7 @@ export function secretField({ choice, drafts, properties }, { name, masked, revi
     return html`<p class="secrecy">
             <label><input type="checkbox" .checked=${isSecret} @change=${changed} /> ${t('secret')}</label>
         </p>
-        ${isSecret ? html`<p class="muted">${t('secretHint')} ${revision > 0 ? t('clearInHistory') : ''}</p>` : nothing}`;
+        ${isSecret ? html`<p class="muted">${t('secretHint')}</p>` : nothing}`;
 }
 
 /**
