@@ -26,10 +26,12 @@ import org.jspecify.annotations.Nullable;
  * @param acceptsUnjudged whether a trial may succeed though the applications have done nothing with the new values, as
  *        {@link #acceptingUnjudged}
  * @param awaitsBeans whether the write waits for the beans of this instance, as {@link #awaitingBeans}
+ * @param secret whether the values are secret, as {@link #withSecret}; null to let their names decide
  */
 public record WriteOptions(Expectation expectation, @Nullable String idempotencyKey, @Nullable String comment,
         @Nullable String by, Duration timeout, @Nullable Instant at, @Nullable Instant until,
-        @Nullable Duration trial, Set<String> leftOut, boolean acceptsUnjudged, boolean awaitsBeans) {
+        @Nullable Duration trial, Set<String> leftOut, boolean acceptsUnjudged, boolean awaitsBeans,
+        @Nullable Boolean secret) {
 
     /** No expectation, no key, no comment, five seconds. */
     public static final WriteOptions DEFAULTS = new WriteOptions(Expectation.none(), null, null, null, Duration.ofSeconds(5));
@@ -92,30 +94,37 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
         this(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut, acceptsUnjudged, false);
     }
 
+    /** The names decide which values are secret. */
+    public WriteOptions(Expectation expectation, @Nullable String idempotencyKey, @Nullable String comment, @Nullable String by,
+            Duration timeout, @Nullable Instant at, @Nullable Instant until, @Nullable Duration trial, Set<String> leftOut,
+            boolean acceptsUnjudged, boolean awaitsBeans) {
+        this(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut, acceptsUnjudged, awaitsBeans, null);
+    }
+
     public WriteOptions withExpectation(Expectation expectation) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged, awaitsBeans);
+                acceptsUnjudged, awaitsBeans, secret);
     }
 
     public WriteOptions withIdempotencyKey(String idempotencyKey) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged, awaitsBeans);
+                acceptsUnjudged, awaitsBeans, secret);
     }
 
     public WriteOptions withComment(String comment) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged, awaitsBeans);
+                acceptsUnjudged, awaitsBeans, secret);
     }
 
     /** Sets the author, for instance if a job makes a change that a user requested. */
     public WriteOptions withBy(String by) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged, awaitsBeans);
+                acceptsUnjudged, awaitsBeans, secret);
     }
 
     public WriteOptions withTimeout(Duration timeout) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged, awaitsBeans);
+                acceptsUnjudged, awaitsBeans, secret);
     }
 
     /**
@@ -125,7 +134,7 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
      */
     public WriteOptions withAt(Instant at) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged, awaitsBeans);
+                acceptsUnjudged, awaitsBeans, secret);
     }
 
     /**
@@ -134,7 +143,7 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
      */
     public WriteOptions withUntil(Instant until) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged, awaitsBeans);
+                acceptsUnjudged, awaitsBeans, secret);
     }
 
     /**
@@ -150,7 +159,7 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
      */
     public WriteOptions withTrial(Duration trial, String... leftOut) {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial,
-                Set.copyOf(List.of(leftOut)), acceptsUnjudged, awaitsBeans);
+                Set.copyOf(List.of(leftOut)), acceptsUnjudged, awaitsBeans, secret);
     }
 
     /**
@@ -160,7 +169,7 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
      */
     public WriteOptions acceptingUnjudged() {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut, true,
-                awaitsBeans);
+                awaitsBeans, secret);
     }
 
     /**
@@ -172,7 +181,19 @@ public record WriteOptions(Expectation expectation, @Nullable String idempotency
      */
     public WriteOptions awaitingBeans() {
         return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
-                acceptsUnjudged, true);
+                acceptsUnjudged, true, secret);
+    }
+
+    /**
+     * Says whether all values of the write are secret. A value that contains a password, such as {@code postgres://ann:pw@db},
+     * is rejected without this, unless its name is secret. It has no effect on a rollback.
+     *
+     * @param secret true stores the values encrypted, and their names stay secret. That needs a member with a key. False lets
+     *        clients read them, even if they were secret until now, unless {@code names.secret} covers their names
+     */
+    public WriteOptions withSecret(boolean secret) {
+        return new WriteOptions(expectation, idempotencyKey, comment, by, timeout, at, until, trial, leftOut,
+                acceptsUnjudged, awaitsBeans, secret);
     }
 
     private static boolean isName(String name) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /** Arranges each help: the examples in its {@code header}, the usual options, and last those for rare cases. */
 final class HelpLayout {
     private static final Set<String> RARE = Set.of("--accept", "--approval", "--await", "--await-all", "--leave-out",
-            "--local", "--max-removals", "--no-secret", "--restart-timeout", "--source", "--timeout");
+            "--local", "--max-removals", "--no-secret", "--passwords", "--restart-timeout", "--source", "--timeout");
     private static final int WIDTH = 100;
 
     private HelpLayout() {

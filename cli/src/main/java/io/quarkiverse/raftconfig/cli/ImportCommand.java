@@ -29,6 +29,10 @@ final class ImportCommand implements Runnable {
     @Nullable
     String source;
 
+    @Option(names = "--passwords", paramLabel = "secret|readable", description = "How to store the values that contain a password, such as postgres://ann:pw@db.")
+    @Nullable
+    String passwords;
+
     @Mixin
     ChangeOptions change = new ChangeOptions();
 
@@ -67,7 +71,8 @@ final class ImportCommand implements Runnable {
 
     private Request request(Body content, GitFile origin, String sourceName, boolean asDryRun) {
         Request request = file.request(context, content, origin).with("mode", "merge").with("source", sourceName)
-                .with("drift", "keep").with("skip", "refused").with("secrets", "missing").prefer("intent=add");
+                .with("drift", "keep").with("skip", "refused").with("secrets", "missing").with("passwords", passwords)
+                .prefer("intent=add");
         return change.addTo(request, asDryRun, context.terminal());
     }
 }

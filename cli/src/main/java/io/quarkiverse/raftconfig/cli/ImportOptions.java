@@ -29,8 +29,13 @@ final class ImportOptions {
     @Nullable
     String skip;
 
+    @Option(names = "--passwords", paramLabel = "secret|readable", description = "How to store the values that contain a password, such as postgres://ann:pw@db.")
+    @Nullable
+    String passwords;
+
     Request addTo(Request request, String defaultSource) {
         return request.with("prefix", prefix).with("mode", mode).with("maxRemovals", removalsMax).with("drift", drift)
-                .with("source", source == null ? defaultSource : source).with("skip", skip).with("secrets", "missing");
+                .with("source", source == null ? defaultSource : source).with("skip", skip).with("secrets", "missing")
+                .with("passwords", passwords);
     }
 }

@@ -35,7 +35,7 @@ final class SetCommand implements Runnable {
     @Option(names = "--secret", description = "As --stdin, and store the value encrypted. It also applies to --and-file.")
     boolean isSecret;
 
-    @Option(names = "--no-secret", description = "Store the value in clear text, although the property was secret until now. A name such as db.password stays secret. It also applies to --and and --and-file.")
+    @Option(names = "--no-secret", description = "Store the value in clear text, although it contains a password, or the property was secret until now. A name such as db.password stays secret. It also applies to --and and --and-file.")
     boolean isNotSecret;
 
     @Mixin

@@ -116,6 +116,14 @@ class StatusTest {
                 .singleElement().asString().startsWith("! billing: instances with the shared token, or without TLS: 2.");
     }
 
+    @Test
+    void itNamesTheReadableValuesThatContainAPassword() {
+        store.answer(json("{'nodeId':'a','role':'LEADER','leader':'a','secrets':{'readablePasswords':['db','%orders.db']}}"),
+                json("{}"));
+
+        assertThat(user.run("status").success()).contains("! These values contain a password", "db, %orders.db", "--secret");
+    }
+
     private String statusOfTwo(int level, String fieldsOfOther) {
         store.answer(json("{'nodeId':'a','role':'LEADER','leader':'a','featureLevel':" + level
                 + ",'newestFeatureLevel':8,'membership':{'voters':[{'id':'a'},{'id':'b'}]}}"),

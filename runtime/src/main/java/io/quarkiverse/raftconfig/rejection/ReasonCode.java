@@ -106,6 +106,7 @@ public enum ReasonCode {
     // Secrets
     MUST_BE_SECRET("is a Secret there, but the members would store and show it in clear text. Write it as a secret, "
             + "or add the name to quarkus.raft-config.names.secret on all nodes"),
+    PASSWORD_IN_VALUE("contains a password, so the write must say whether the value is secret"),
     SECRET_COMPARED("is secret, so its value can't be compared. Compare its revision or its version"),
     /** The write would overwrite a secret without a condition. */
     SECRET_EXISTS("{text}, and is secret", "name"),

@@ -38,6 +38,8 @@ public record Remedies(Set<String> options, String body) {
             remedy("group-incomplete", "To change several properties in one write, add --and."),
             // Secrets
             remedy("must-be-secret", "To write it as a secret, add --secret, and pass the value on standard input."),
+            remedy("password-in-value", "To hide it, add --secret, and pass the value on standard input.",
+                    "To let everybody read it, add --no-secret.", "Add --passwords=secret, or --passwords=readable."),
             remedy("secret-exists", "To overwrite it, pass the value with --secret or --stdin.",
                     "In a write of several properties, use --and-file."),
             remedy("secret-withheld", "To store it for one application, use --app and --secret.", ACCEPT_UNREADABLE),

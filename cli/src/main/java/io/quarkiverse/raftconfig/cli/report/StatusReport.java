@@ -104,6 +104,11 @@ public final class StatusReport {
             problems.add("The feature level is " + level + ", and all members support " + supported
                     + ". Raise it with PUT /feature-level when you no longer need to downgrade");
         }
+        List<String> passwords = status.at("node").at("secrets").texts("readablePasswords");
+        if (!passwords.isEmpty()) {
+            problems.add("These values contain a password that all readers can see: " + String.join(", ", passwords)
+                    + ". To hide one, store it again with set --secret");
+        }
         Json running = status.at("running");
         running.texts("missingMembers").forEach(it -> problems.add(it + ": its followers are not counted"));
         running.list("invalidTokens")

@@ -10,15 +10,16 @@ public final class EmbeddedPasswords {
     /** {@code //user:} unless a port follows, and Oracle's {@code thin:user/}. The password goes on to the last {@code @}. */
     private static final Pattern USER = Pattern
             .compile("//[^/:?;,\\[]{0,256}+:(?!\\d{1,5}[/?;,])|:(?:thin|oci8?):[^/:@]{1,256}+/");
-    /** {@code ?password=x}, {@code ;PWD={x}}, and MongoDB's {@code AWS_SESSION_TOKEN:x}. */
+    /** {@code ?password=x}, {@code ;PWD={x}}, {@code host=db password=x}, and MongoDB's {@code AWS_SESSION_TOKEN:x}. */
     private static final Pattern PARAMETER = Pattern.compile("(?i)([?&;:,(=]\\s{0,5}+[\\w.-]{0,40}"
-            + "(?:password\\d?|passwd|pwd|secret|token|key)\\s{0,5}=|_TOKEN:)(?:\\{[^}]{0,256}+}|[^&;)]*+)");
+            + "(?:password\\d?|passwd|pwd|secret|token|key)\\s{0,5}=|(?:^|\\s)(?:password|pwd)=|_TOKEN:)"
+            + "(?:\\{[^}]{0,256}+}|[^&;)]*+)");
 
     private EmbeddedPasswords() {
     }
 
     public static boolean areIn(String value) {
-        return startAfterUser(value) >= 0 || PARAMETER.matcher(value).find();
+        return startAfterUser(value) >= 0 || (value.indexOf('=') >= 0 && PARAMETER.matcher(value).find());
     }
 
     /** The same value with one word in place of each password. A parser accepts it if it accepts the rest. */
@@ -30,7 +31,11 @@ public final class EmbeddedPasswords {
 
     /** The index of the password between a user and a host; -1 if there is none. */
     private static int startAfterUser(String value) {
+        int host = value.lastIndexOf('@');
+        if (host < 0) {
+            return -1;
+        }
         Matcher user = USER.matcher(value);
-        return user.find() && user.end() < value.lastIndexOf('@') ? user.end() : -1;
+        return user.find() && user.end() < host ? user.end() : -1;
     }
 }

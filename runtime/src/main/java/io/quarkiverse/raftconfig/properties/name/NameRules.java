@@ -350,7 +350,7 @@ public final class NameRules {
                 && (value == null || value.isEmpty() || FeatureFlags.isValueWithoutText(value));
     }
 
-    /** Only in a setting that needs opening. Other names stay readable, as in earlier versions. */
+    /** Only in a setting that needs opening. For other names the writer decides, because clients may read them. */
     public boolean hasPassword(String name, String value) {
         return (value.indexOf('@') >= 0 || value.indexOf('=') >= 0) && needsOpening(name) && EmbeddedPasswords.areIn(value);
     }

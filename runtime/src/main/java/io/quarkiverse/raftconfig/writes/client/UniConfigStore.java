@@ -109,6 +109,8 @@ public record UniConfigStore(ConfigClient client,
     private Uni<Outcome.Applied> write(Transaction transaction, WriteOptions options) {
         Uni<CompletedWrite> made = client.by(options)
                 .flatMap(by -> send(write(ChangeWrite.KIND, transaction.named(by), options).with(Write.Option.UNSTATED_INTENT)
+                        .with(Write.Option.SECRET, Boolean.TRUE.equals(options.secret()))
+                        .with(Write.Option.NOT_SECRET, Boolean.FALSE.equals(options.secret()))
                         .scheduled(WriteSchedule.of(options.at(), options.until()))
                         .tried(trials.apply(options))));
         return awaitingBeans(made.map(completed -> clear(completed.applied())), Outcome.Applied::revision, options);

@@ -13,6 +13,7 @@ import io.quarkiverse.raftconfig.cluster.ports.OnHungDisk;
 import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 
 /**
@@ -52,6 +53,10 @@ public record Write(Origin origin, WriteKind kind, Cause intent, Transaction tra
         SECRET,
         /** {@code secret=false}: its names are no longer secret, unless the rules for names say so. */
         NOT_SECRET,
+        /** {@code passwords=secret}: those of its values are secret that contain a password. */
+        SECRET_PASSWORDS,
+        /** {@code passwords=readable}: a password in a value does not make it secret. */
+        READABLE_PASSWORDS,
         /** The request has neither {@code If-Match} nor {@code If-None-Match}. */
         UNCONDITIONAL,
         /** The caller has just made a linearizable read, so the state of this node is recent enough. */
@@ -148,6 +153,17 @@ public record Write(Origin origin, WriteKind kind, Cause intent, Transaction tra
 
     public boolean is(Option option) {
         return options.contains(option);
+    }
+
+    /** Whether its caller says that {@code value} is secret, whatever its name is. */
+    public boolean declaresSecret(@Nullable String value) {
+        return value != null && (is(Option.SECRET) || (is(Option.SECRET_PASSWORDS) && EmbeddedPasswords.areIn(value)));
+    }
+
+    /** Whether it {@link #declaresSecret declares} any of its values as secret. */
+    public boolean declaresSecrets() {
+        return is(Option.SECRET)
+                || (is(Option.SECRET_PASSWORDS) && changes().stream().anyMatch(it -> declaresSecret(it.value())));
     }
 
     public boolean chooses(WriteRule rule, WriteRule.Choice choice) {

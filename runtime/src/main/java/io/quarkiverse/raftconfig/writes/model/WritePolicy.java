@@ -12,6 +12,7 @@ import static io.quarkiverse.raftconfig.writes.model.WriteRule.NAMES;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.NEW_VALUES;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.NEXT_START;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.OVERRIDES;
+import static io.quarkiverse.raftconfig.writes.model.WriteRule.PASSWORDS;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.PLANNABLE;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.PROPOSABLE;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.READABLE_SECRETS;
@@ -43,9 +44,9 @@ import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest.Topic;
 @SuppressWarnings("ImmutableEnumChecker") // Its lists are unmodifiable.
 public enum WritePolicy {
     CHANGE(Topic.NEW_VALUES, TIMES, KEY, REQUIRED_TRIAL, TRIAL_TERMS, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NEW_VALUES,
-            CONDITIONS, REVEALABLE, PLANNABLE, NEXT_START, KNOWN_NAMES, READABLE_SECRETS, CHECKED, TRIABLE),
-    IMPORT(Topic.NEW_VALUES, REQUIRED_TRIAL, TRIAL_TERMS, APPROVAL, RESERVED_NAMES, IF_MATCH, PROPOSABLE, SIZE, NEW_VALUES,
-            CONDITIONS, DRIFT, REMOVALS, NEXT_START, OVERRIDES, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS, CHECKED),
+            PASSWORDS, CONDITIONS, REVEALABLE, PLANNABLE, NEXT_START, KNOWN_NAMES, READABLE_SECRETS, CHECKED, TRIABLE),
+    IMPORT(Topic.NEW_VALUES, KEY, REQUIRED_TRIAL, TRIAL_TERMS, APPROVAL, RESERVED_NAMES, IF_MATCH, PROPOSABLE, SIZE, NEW_VALUES,
+            PASSWORDS, CONDITIONS, DRIFT, REMOVALS, NEXT_START, OVERRIDES, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS, CHECKED),
     APPROVE(Topic.NEXT_START, TIMES, TRIAL_TERMS, SIZE, TYPES, PLANNABLE, NEXT_START, READABLE_SECRETS, CHECKED),
     BEGIN(Topic.NEXT_START, SIZE, NEW_VALUES, NEXT_START),
     /** Has TYPES in place of NEW_VALUES, because an earlier value may return although no mapping has its name. */
@@ -72,8 +73,8 @@ public enum WritePolicy {
 
     /** The application's own code may write what people may not. */
     private static Set<WriteRule> onlyOverHttp() {
-        return EnumSet.of(KEY, IF_MATCH, IF_MATCH_FOR_SECRETS, REQUIRED_TRIAL, TRIAL_TERMS, APPROVAL, PROPOSABLE, RIGHTS,
-                REVEALABLE, DRIFT, REMOVALS, OVERRIDES, KNOWN_NAMES, USED_NAMES);
+        return EnumSet.of(IF_MATCH, IF_MATCH_FOR_SECRETS, REQUIRED_TRIAL, TRIAL_TERMS, APPROVAL, PROPOSABLE, RIGHTS,
+                DRIFT, REMOVALS, OVERRIDES, KNOWN_NAMES, USED_NAMES);
     }
 
     public List<WriteRule> rulesFor(Write.Origin origin) {

@@ -10,7 +10,7 @@ import java.util.List;
 public enum WriteRule {
     /** A begin and an end are in the future. */
     TIMES(Stage.BEFORE_READ),
-    /** With {@code secret=true}: this node has a key. */
+    /** If the caller declares a secret: this node has a key. */
     KEY(Stage.BEFORE_READ),
     /** A file is imported only with {@code If-Match}. */
     IF_MATCH(Stage.BEFORE_READ),
@@ -34,6 +34,8 @@ public enum WriteRule {
     TYPES(Stage.BEFORE_READ),
     /** As {@link #TYPES}, a mapping has each new name below its prefix unless {@code unknown=accept}, and a flag stays one. */
     NEW_VALUES(Stage.BEFORE_READ),
+    /** The caller says whether a new value that contains a password is secret. */
+    PASSWORDS(Stage.BEFORE_READ),
     /** The caller may write the properties that the write turns out to change. */
     RIGHTS(Stage.BEFORE_READ),
 

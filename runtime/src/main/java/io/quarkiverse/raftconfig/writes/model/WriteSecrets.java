@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.writes.model;
 
-import io.quarkiverse.raftconfig.Property;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.command.EncryptedValue;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
@@ -30,7 +30,7 @@ public final class WriteSecrets {
 
     /** A property may get several values: in both branches, or now and by a plan. */
     private final Map<String, List<String>> values = new HashMap<>();
-    /** The write has {@code secret=true}, or takes the value from a hidden one. */
+    /** The write declares the value as secret, or takes the value from a hidden one. */
     private final Set<String> markedByWrite = new HashSet<>();
     private final Set<String> revealed;
 
@@ -46,9 +46,7 @@ public final class WriteSecrets {
                         (earlier, next) -> Stream.concat(earlier.stream(), next.stream()).toList());
             }
         }
-        if (write.is(Write.Option.SECRET)) {
-            write.changes().stream().filter(it -> it.value() != null).map(Change::name).forEach(markedByWrite::add);
-        }
+        write.changes().stream().filter(it -> write.declaresSecret(it.value())).map(Change::name).forEach(markedByWrite::add);
         write.kind().valueSources(context.stored()).filter(it -> bringsSecret(it, context))
                 .forEach(it -> markedByWrite.add(RecordKind.propertyOf(it.name())));
         this.revealed = write.is(Write.Option.NOT_SECRET) ? findRevealed(context.encryption().isOn()) : Set.of();

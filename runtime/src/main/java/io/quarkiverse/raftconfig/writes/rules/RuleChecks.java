@@ -52,6 +52,7 @@ public record RuleChecks(WriteValidator validator, Write write, WriteContext con
             case NAMES -> () -> validator.checkNames(write, context);
             case TYPES -> () -> validator.checkTypes(write, context);
             case NEW_VALUES -> () -> validator.checkNewValues(write, context);
+            case PASSWORDS -> () -> PasswordRule.check(write, context);
             case RIGHTS -> this::checkRights;
             case CONDITIONS -> write.kind().policy() == WritePolicy.IMPORT ? this::checkImportCondition : this::checkConditions;
             case REVEALABLE -> this::checkRevealable;
@@ -121,10 +122,11 @@ public record RuleChecks(WriteValidator validator, Write write, WriteContext con
     }
 
     private void requireKey() {
-        if (!write.is(Write.Option.SECRET)) {
+        if (!write.declaresSecrets()) {
             return;
         } else if (context.node().isFollower()) {
-            throw RejectedWrite.conflict("Nothing was written, because followers can't write secrets. Send it to a member");
+            throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT, ReasonCode.NOT_POSSIBLE
+                    .of("Nothing was written, because followers can't write secrets. Send it to a member"));
         } else if (!validator.encryption().isOn()) {
             throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT, ReasonCode.SECRET_NEEDS_KEY.of());
         }
@@ -142,7 +144,7 @@ public record RuleChecks(WriteValidator validator, Write write, WriteContext con
         } else if (!write.schedule().isNow()) {
             throw WriteErrors.refused("secret",
                     ReasonCode.NOT_POSSIBLE.of("can't make " + names + " readable in a change that begins or ends later"));
-        } else if (!write.is(Write.Option.WITHOUT_APPROVAL)
+        } else if (write.requires(WriteRule.APPROVAL) && !write.is(Write.Option.WITHOUT_APPROVAL)
                 && write.changes().stream().map(Change::name).anyMatch(validator.names()::needsApproval)) {
             throw WriteErrors.refused("secret", ReasonCode.NOT_POSSIBLE.of("can't make " + names
                     + " readable in a change that waits for an approval. An administrator can make it without the approval"));

@@ -126,7 +126,7 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
     }
 
     /** Such a value is not new: the temporary write of a follower repeats it as the value to which the property returns. */
-    private static boolean isStoredOrPlanned(String name, String value, ClientVisibleState state) {
+    static boolean isStoredOrPlanned(String name, String value, ClientVisibleState state) {
         PlannedChange planned = state.planOf(name);
         return state.get(name).filter(it -> it.value().equals(value)).isPresent()
                 || (planned != null && value.equals(planned.value()));

@@ -63,7 +63,7 @@ final class SecretWrites {
     CompletableFuture<Transaction> encrypted(Transaction transaction, Write write, WriteContext context, Deadline deadline) {
         // Leaves half of the time for the write itself.
         long halfAtMillis = node.clock().nowMillis() + deadline.leftMillis() / 2;
-        boolean isRequired = (write.is(Write.Option.SECRET) || node.status().reads(Features.NO_SECRET_DOWNGRADE))
+        boolean isRequired = (write.declaresSecrets() || node.status().reads(Features.NO_SECRET_DOWNGRADE))
                 && SecretEncryption.hasSecret(transaction, context.secrets(write)::isMarked);
         return encrypted(transaction, context.secrets(write)::isSecret, isRequired, deadline,
                 new Deadline(node.clock(), Math.min(meeting.atMillis(), halfAtMillis), deadline.onHungDisk()))

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.it.console;
 
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.Page;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import org.assertj.core.api.Assertions;
@@ -135,6 +137,26 @@ class ConsoleTeamIT {
         alice.sees("bank.branch: saved");
         Assertions.assertThat(STORE.request("alice", "GET", "revisions").toString()).contains("Main Street")
                 .doesNotContain("Psst");
+    }
+
+    @Test
+    void theUserChoosesWhetherAValueWithAPasswordIsSecret() {
+        // given a new value that contains a password
+        STORE.put("alice", "bank.archive", "postgres://db");
+        Visitor alice = STORE.visitor("alice").open("#/shared/properties/bank.archive");
+        alice.value().fill("postgres://ann:canary@db");
+        alice.sees("contains a password");
+
+        // when she chooses, and changes her mind
+        alice.page().getByRole(AriaRole.RADIO, new Page.GetByRoleOptions().setName("Readable")).check();
+        alice.doesNotSee("contains a password");
+        alice.page().getByRole(AriaRole.RADIO, new Page.GetByRoleOptions().setName("Secret")).check();
+        alice.sees("It is stored encrypted");
+        alice.button("Save").click();
+
+        // then
+        alice.sees("bank.archive: saved");
+        Assertions.assertThat(STORE.request("alice", "GET", "revisions").toString()).doesNotContain("canary", "postgres://");
     }
 
     @Test

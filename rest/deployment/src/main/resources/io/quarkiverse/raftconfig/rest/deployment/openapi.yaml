@@ -1110,6 +1110,12 @@ paths:
             With `missing`, secrets that the store has are kept, except in a list that changes. Without it, each secret with a value is
             written, because secrets are never compared.
           schema: {type: string, enum: [missing]}
+        - name: passwords
+          in: query
+          description: >-
+            Whether the values that contain a password, such as `postgres://ann:pw@db`, are stored as secrets. Without it, such a value
+            is rejected, unless its name is secret or the store already has this value.
+          schema: {type: string, enum: [secret, readable]}
         - name: logLevels
           in: query
           description: With `keep`, log levels are neither written nor removed, nor are properties to which settings of logging refer.
@@ -2491,7 +2497,8 @@ components:
       description: >-
         With `true`, the values of this request are stored encrypted. It needs `secrets.key`, and raises the feature level to 7.
         Their names stay secret until a request has `false`, which raises the level to 8. With `false`, a name that `names.secret`
-        covers stays secret, and the response has `revealed` for each secret that has become readable.
+        covers stays secret, and the response has `revealed` for each secret that has become readable. A new value that contains a
+        password, such as `postgres://ann:pw@db`, is rejected without this parameter, unless its name is secret.
       schema: {type: boolean}
     RaftConfigLimit:
       name: limit
@@ -4383,6 +4390,12 @@ components:
             unprotected:
               type: integer
               description: 'How many secrets are in clear text or encrypted with another key, although `secrets.key` is set.'
+            readablePasswords:
+              type: array
+              description: >-
+                Only in `GET /status`, and only if there are any: the properties whose value contains a password and is not secret,
+                as far as the caller may read them.
+              items: {type: string}
             missingKeys:
               type: array
               description: The ids of keys that this node lacks. Its application can't use the values that they encrypt.
@@ -4550,6 +4563,7 @@ components:
         | `rejected-by-member` | | A member does not allow this write of a follower, or has an earlier version and gives no code. |
         | `unchecked` | `applications` | These applications have not checked the values. |
         | `must-be-secret` | | An application declares a secret, but the store would show the value. |
+        | `password-in-value` | | A value contains a password, and the write does not say whether it is secret. |
         | `secret-compared` | | The write compares the value of a secret. |
         | `secret-exists` | `name`? | The write would overwrite a secret without a condition. |
         | `secret-rolled-back` | `name` | The rollback would restore a secret without a condition. |
@@ -4626,6 +4640,7 @@ components:
         unused-name, wrong-type, value-empty, constraint-violated, type-not-loadable, invalid-value, invalid-log-level, value-encrypted,
         value-has-expression, not-unicode, value-too-large, limit-exceeded, flag-type-changed, same-flag, required-to-start,
         group-incomplete, prevents-start, same-setting, rejected-by-application, rejected-by-member, unchecked, must-be-secret,
+        password-in-value,
         secret-compared, secret-exists, secret-rolled-back, secret-needs-key, key-unavailable, secret-withheld, secret-uncovered,
         secret-unreadable, secret-reader-silent, no-such-token, trial-required, trial-required-later, trial-needs-restart, trial-objected, trial-unjudged,
         trial-busy, trial-too-short, trial-not-acceptable, needs-trial, comment-required, approval-with-compare, approval-unavailable, own-proposal, proposal-outdated, invalid-time,

@@ -52,6 +52,7 @@ public final class StatusReads {
     private final OutdatedValueFinder outdatedValueFinder;
     private final LiveComponentRegistry components;
     private final SecretEncryption encryption;
+    private final ReadablePasswords readablePasswords;
     private final long stateBytesMax;
     private final ExtensionVersion version;
     private final DiskSpace disk;
@@ -66,6 +67,7 @@ public final class StatusReads {
         this.node = fleet.node();
         this.schema = schema;
         this.encryption = client.validator().encryption();
+        this.readablePasswords = new ReadablePasswords(encryption.names());
         this.outdatedValueFinder = outdatedValueFinder;
         this.components = components;
         this.stateBytesMax = client.validator().limits().store().bytes();
@@ -76,7 +78,13 @@ public final class StatusReads {
 
     public Uni<ResponseBuilder> read(ApiCall call) {
         Caller.of(call).requireAny();
-        return view().map(Responses::ok);
+        return view().map(view -> Responses.ok(withReadablePasswords(view, Caller.of(call))));
+    }
+
+    private ObjectNode withReadablePasswords(ObjectNode view, Caller caller) {
+        readablePasswords.in(node.state().visible()).stream().filter(caller::mayRead)
+                .forEach(name -> view.withObjectProperty("secrets").withArrayProperty("readablePasswords").add(name));
+        return view;
     }
 
     /** @param id of the member whose status is shown */

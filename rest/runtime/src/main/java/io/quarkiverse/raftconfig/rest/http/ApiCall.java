@@ -33,8 +33,9 @@ public final class ApiCall {
     /** The parameters of all routes. */
     private static final List<String> PARAMETERS = List.of("after", "application", "approval", "at", "await", "build", "by",
             "clusterId", "comment", "commit", "consistency", "contains", "drift", "dryRun", "errors", "failures", "format",
-            "from", "latency", "leaveOut", "limit", "logLevels", "maxRemovals", "minRevision", "mode", "prefix", "profile",
-            "refusals", "replaceProfiles", "revision", "secret", "secrets", "since", "skip", "source", "timeout", "to", "trial",
+            "from", "latency", "leaveOut", "limit", "logLevels", "maxRemovals", "minRevision", "mode", "passwords", "prefix",
+            "profile", "refusals", "replaceProfiles", "revision", "secret", "secrets", "since", "skip", "source", "timeout",
+            "to", "trial",
             "unchecked", "unjudged", "unknown", "unreadable", "until", "unused");
     private static final Pattern SEPARATOR = Pattern.compile(";(?=(" + String.join("|", PARAMETERS) + ")=)");
     /** Of a JSON body without properties. The largest is a list of members. */

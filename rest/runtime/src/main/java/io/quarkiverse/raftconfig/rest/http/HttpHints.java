@@ -36,6 +36,8 @@ final class HttpHints {
             case GROUP_INCOMPLETE -> "Use PATCH /properties, a transaction or an import";
             case UNCHECKED -> "To store the values anyway, add unchecked=accept";
             case MUST_BE_SECRET -> "To write it as a secret, add secret=true";
+            case PASSWORD_IN_VALUE ->
+                "Add secret=true, or secret=false. An import takes passwords=secret, or passwords=readable";
             case SECRET_EXISTS -> "To overwrite it, send its ETag as If-Match, or If-Match: *. "
                     + "A PATCH or a transaction needs the ETag of GET /properties instead";
             case SECRET_ROLLED_BACK -> "Send the ETag of GET /properties as If-Match, or If-Match: *";

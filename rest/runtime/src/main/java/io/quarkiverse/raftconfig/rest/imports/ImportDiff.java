@@ -106,7 +106,8 @@ record ImportDiff(List<Change> changes, List<CodedViolation> skipped) {
             ImportedSecrets secrets) {
         List<Change> differences = new ArrayList<>();
         values.forEach((name, value) -> {
-            if (value != null && (secrets.isStored(name) || now.get(name).filter(it -> it.value().equals(value)).isEmpty())) {
+            if (value != null && (secrets.isStored(name) || secrets.write().declaresSecret(value)
+                    || now.get(name).filter(it -> it.value().equals(value)).isEmpty())) {
                 differences.add(new Change(name, value, Expectation.none()));
             }
         });

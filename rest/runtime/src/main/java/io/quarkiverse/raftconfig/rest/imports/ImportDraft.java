@@ -35,6 +35,7 @@ import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.rules.DriftSearch;
 import io.quarkiverse.raftconfig.writes.rules.FlagChecks;
 import io.quarkiverse.raftconfig.writes.rules.ImportSourceMarks;
+import io.quarkiverse.raftconfig.writes.rules.PasswordRule;
 import io.quarkiverse.raftconfig.writes.rules.RequiredTrials;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
@@ -63,7 +64,8 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         WriteValidator validator = client.validator();
         // As in an export, so temporary values count as different only if the file changes what stays after them.
         ConfigTable table = state.permanentAt(revision);
-        ImportedSecrets secrets = new ImportedSecrets(table, validator.names(), client.writer().secrets(), file.content());
+        ImportedSecrets secrets = new ImportedSecrets(table, validator.names(), client.writer().secrets(), file.content(),
+                file.withoutChanges());
         ImportSource source = options.source();
         ImportSourceMarks marks = source == null ? null
                 : new ImportSourceMarks(source, state.asOf(revision), validator.names());
@@ -80,6 +82,8 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
                     && table.get(it.name()).filter(stored -> !stored.value().isEmpty()).isPresent();
             if (keepsShared.test(it.name())) {
                 return ReasonCode.SHARED_VALUE_KEPT.of();
+            } else if (PasswordRule.isViolatedBy(it, secrets.write(), state, secrets::isSecret)) {
+                return ReasonCode.PASSWORD_IN_VALUE.of();
             }
             CodedReason ofFlag = replacesOther ? ReasonCode.NOT_A_FLAG.of() : flags.problem(it);
             return ofFlag != null ? ofFlag : rejected.getOrDefault(it.name(), untried.apply(it));
@@ -116,7 +120,8 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
     /** For a repeated import without the properties from before, so that the whole file counts as different. */
     static ImportDraft ofWholeFile(PropertyFiles.Import file, ConfigTable empty, ConfigClient client) {
         WriteValidator validator = client.validator();
-        ImportedSecrets secrets = new ImportedSecrets(empty, validator.names(), client.writer().secrets(), file.content());
+        ImportedSecrets secrets = new ImportedSecrets(empty, validator.names(), client.writer().secrets(), file.content(),
+                file.withoutChanges());
         return new ImportDraft(file, empty, ImportDiff.of(file, secrets, validator, change -> null, differences -> Set.of()),
                 List.of(), WITHOUT_SOURCE, null, List.of(), List.of(), List.of(), List.of());
     }

@@ -18,14 +18,16 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
 /**
  * Keeps the secrets of the store from the placeholders of an imported file, and finds the secrets that the store lacks.
  *
  * @param now the properties of the store
+ * @param write has the options of the import
  */
-record ImportedSecrets(ConfigTable now, NameRules names, SecretClassifier classifier, FileContent file) {
+record ImportedSecrets(ConfigTable now, NameRules names, SecretClassifier classifier, FileContent file, Write write) {
 
     /** Nothing, asterisks, or these in quotes, which a {@code .properties} file takes for a part of the value. */
     private static final Pattern PLACEHOLDER = Pattern.compile("\\s*([\"']?)(\\*{3,})?\\1\\s*");
@@ -37,7 +39,8 @@ record ImportedSecrets(ConfigTable now, NameRules names, SecretClassifier classi
 
     /** Whether the import would write the value of the file as a secret. */
     boolean isSecret(String name) {
-        return isStored(name) || classifier.isSecret(name, file.values().get(name));
+        String value = file.values().get(name);
+        return isStored(name) || write.declaresSecret(value) || classifier.isSecret(name, value);
     }
 
     /** Whether the stored value stays if the file has none. A readable one only stays for a placeholder. */

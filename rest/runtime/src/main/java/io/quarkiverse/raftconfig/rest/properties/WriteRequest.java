@@ -52,7 +52,7 @@ public record WriteRequest(Caller caller, MemoryClaim memory, Await await, Set<W
     /** The parameters of a write whose new values instances can try first. */
     static final String[] TRIABLE = { "dryRun", "await", "approval", "comment", "trial" };
     /** Those of an import, which can also answer in plain text. */
-    private static final String[] IMPORT = triableAnd("text");
+    private static final String[] IMPORT = triableAnd("text", "passwords");
     /** The parameters of a write that can also begin and end later. */
     static final String[] PLANNABLE = triableAnd("at");
     /** Those of such a write that has values. */
@@ -133,6 +133,10 @@ public record WriteRequest(Caller caller, MemoryClaim memory, Await await, Set<W
         String secret = supported.contains("secret") ? call.oneOf("secret", "true", "false") : null;
         if (secret != null) {
             options.add(secret.equals("true") ? Write.Option.SECRET : Write.Option.NOT_SECRET);
+        }
+        String passwords = supported.contains("passwords") ? call.oneOf("passwords", "secret", "readable") : null;
+        if (passwords != null) {
+            options.add(passwords.equals("secret") ? Write.Option.SECRET_PASSWORDS : Write.Option.READABLE_PASSWORDS);
         }
         if (policy == WritePolicy.CHANGE && !call.preferences().contains("intent=change")) {
             options.add(Write.Option.UNSTATED_INTENT);

@@ -15,6 +15,7 @@ export const ReasonCode = {
     FILE_IS_FLAGD: 'file-is-flagd',
     FILE_SYNTAX: 'file-syntax',
     MUST_BE_SECRET: 'must-be-secret',
+    PASSWORD_IN_VALUE: 'password-in-value',
     TRIAL_REQUIRED: 'trial-required',
     TRIAL_REQUIRED_LATER: 'trial-required-later',
 };

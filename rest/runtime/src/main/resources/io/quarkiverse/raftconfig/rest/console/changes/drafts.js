@@ -21,6 +21,7 @@ import { AS_CHANGE, make } from './writes.js';
  * @property {string} [problem] why it would be rejected
  * @property {string[]} [missing] the other properties that the problem names, without their profiles
  * @property {boolean} [isInvalid] whether the application can't use the value
+ * @property {boolean} [hasPassword] the user must choose whether the value is secret
  * @property {boolean} [needsTrial] whether it must be tried before it is saved
  * @property {boolean} [needsApproval] whether a second person has to approve it
  * @property {boolean} [needsAdmin] whether that person must be an administrator
@@ -45,7 +46,7 @@ export class Drafts extends Part {
     all = new Map();
     /** @type {Set<string>} the names that the user has marked as secret, perhaps before typing a value */
     secrets = new Set();
-    /** @type {Set<string>} the secrets whose new values everybody is to read */
+    /** @type {Set<string>} the secrets, and the values with a password, that everybody is to read */
     revealed = new Set();
     #isSaving = false;
     /** @type {string | undefined} the user who made them */
@@ -97,7 +98,7 @@ export class Drafts extends Part {
     }
 
     /**
-     * @param {string} name of a stored secret
+     * @param {string} name of a stored secret, or of a value with a password
      * @param {boolean} isRevealed
      */
     reveal(name, isRevealed) {
@@ -341,6 +342,7 @@ export class Drafts extends Part {
             const isUntried = own.some(
                 ({ code }) => code === ReasonCode.TRIAL_REQUIRED || code === ReasonCode.TRIAL_REQUIRED_LATER,
             );
+            draft.hasPassword ||= own.some(({ code }) => code === ReasonCode.PASSWORD_IN_VALUE);
             draft.needsTrial ||= isUntried;
             draft.isInvalid = own.length > 0 && !isUntried;
             draft.problem = own.map((it) => it.text).join('; ');

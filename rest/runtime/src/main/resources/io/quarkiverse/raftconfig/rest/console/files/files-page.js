@@ -37,6 +37,7 @@ const forget = (/** @type {any} */ event) => (event.target.value = '');
  * @property {boolean} [overwrite] what others have changed since the last import from the source
  * @property {boolean} [skip]
  * @property {boolean} [keepSecrets]
+ * @property {string} [passwords] how to store the values that contain a password
  * @property {boolean} [keepLogLevels]
  * @property {boolean} [rejectUnused]
  * @property {Preview} [preview]
@@ -174,6 +175,7 @@ export class FilesPage extends Part {
             maxRemovals: options.replace ? options.maxRemovals : '',
             skip: options.skip ? 'refused' : '',
             secrets: options.keepSecrets ? 'missing' : '',
+            passwords: options.passwords,
             logLevels: options.keepLogLevels ? 'keep' : '',
             unused: options.rejectUnused ? 'reject' : '',
             ...(source && { source, commit, drift: options.overwrite ? 'overwrite' : 'keep' }),
@@ -350,7 +352,21 @@ export class FilesPage extends Part {
             <p>${this.#checkbox(wanted, 'replace')}</p>
             ${wanted.replace ? html`<p class="limit">${this.#field(wanted, 'maxRemovals', 'numeric')}</p>` : nothing}
             ${OPTIONS.map((name) => html`<p>${this.#checkbox(wanted, name)}</p>`)}
+            <p>${this.#passwords(wanted)}</p>
             ${wanted.source ? html`<p>${this.#checkbox(wanted, 'overwrite')}</p>` : nothing}`;
+    }
+
+    /** @param {Import} wanted */
+    #passwords(wanted) {
+        const changed = (/** @type {any} */ event) => this.read(wanted.file, { ...wanted, passwords: event.target.value });
+        const option = (/** @type {string} */ value, /** @type {string} */ text) =>
+            html`<option value=${value} .selected=${value === (wanted.passwords ?? '')}>${t(text)}</option>`;
+        return html`<label>
+            ${t('import.passwords')}
+            <select @change=${changed}>
+                ${option('', 'import.notChosen')} ${option('secret', 'secret')} ${option('readable', 'readable')}
+            </select>
+        </label>`;
     }
 
     /**

@@ -256,6 +256,7 @@ export const texts = {
         willBeSharedOrDeployed:
             'The property will be removed. Then a shared value applies, if there is one, or the deployed value.',
         secret: 'Secret',
+        readable: 'Readable',
         noLongerSecret: 'This secret was made readable.',
         secretHint: 'It is stored encrypted, and never shown again. Earlier and later values are secret too.',
         reveal: 'Stop keeping this property secret',
@@ -554,6 +555,8 @@ export const texts = {
             '{name} can’t be imported. These files can: .properties, .yaml, .json, .env, and a ConfigMap of Kubernetes.',
         replace: 'Remove the properties that the file does not have',
         skip: 'Leave out what can’t be stored',
+        'import.passwords': 'Values that contain a password',
+        'import.notChosen': 'Not chosen',
         keepSecrets: 'Keep the secrets that are already stored',
         keepLogLevels: 'Keep the log levels as they are',
         rejectUnused: 'Reject names that the application does not use',
@@ -760,6 +763,7 @@ export const texts = {
         'reason.required-to-start': 'is required: the application can’t start without it',
         'reason.group-incomplete': 'is required: the application can’t start without it',
         'reason.same-setting': 'is the same setting as {name}. Keep only one of the two names',
+        'reason.password-in-value': 'contains a password, so choose whether the value is secret or readable',
         'reason.must-be-secret': 'is a secret, but the store would show it in clear text',
         'reason.trial-required': 'must be tried on one instance first',
         'reason.trial-required-later':
@@ -1077,6 +1081,7 @@ export const texts = {
         willBeSharedOrDeployed:
             'Der Wert wird entfernt. Dann gilt ein gemeinsamer Wert, falls es einen gibt, sonst der ausgelieferte.',
         secret: 'Geheim',
+        readable: 'Lesbar',
         noLongerSecret: 'Dieser geheime Wert wurde lesbar gemacht.',
         secretHint: 'Der Wert wird verschlüsselt und nie wieder gezeigt. Auch frühere und spätere Werte sind geheim.',
         reveal: 'Diesen Wert nicht mehr geheim halten',
@@ -1380,6 +1385,8 @@ export const texts = {
             '{name} lässt sich nicht importieren. Möglich sind .properties, .yaml, .json, .env und eine ConfigMap von Kubernetes.',
         replace: 'Werte entfernen, die nicht in der Datei stehen',
         skip: 'Auslassen, was sich nicht speichern lässt',
+        'import.passwords': 'Werte, die ein Passwort enthalten',
+        'import.notChosen': 'Nicht gewählt',
         keepSecrets: 'Bereits gespeicherte geheime Werte behalten',
         keepLogLevels: 'Log-Level nicht ändern',
         rejectUnused: 'Namen ablehnen, die die Anwendung nicht verwendet',
@@ -1591,6 +1598,7 @@ export const texts = {
         'reason.required-to-start': 'ist nötig: Die Anwendung kann ohne diesen Wert nicht starten',
         'reason.group-incomplete': 'ist nötig: Die Anwendung kann ohne diesen Wert nicht starten',
         'reason.same-setting': 'ist dieselbe Einstellung wie {name}. Behalte nur einen der beiden Namen',
+        'reason.password-in-value': 'enthält ein Passwort. Wähle, ob der Wert geheim oder lesbar ist',
         'reason.must-be-secret': 'ist geheim, aber der Speicher würde es im Klartext zeigen',
         'reason.trial-required': 'muss erst auf einer Instanz ausprobiert werden',
         'reason.trial-required-later':

@@ -4,7 +4,7 @@ import { isFlag } from '../model/flags.js';
 
 /**
  * Lets the user replace a secret with a readable value and, in a shared store, store a value as a secret. A store with one
- * application uses `names.secret` instead.
+ * application uses `names.secret` instead, unless the value contains a password.
  *
  * @param {import('../app.js').App} app
  * @param {import('../model/properties.js').Property} property
@@ -15,6 +15,9 @@ export function secretField({ choice, drafts, properties }, { name, masked }) {
     const isChoice = properties.declarations(name).some(({ values }) => values) || isFlag(properties, name);
     if (masked && !isSecret) {
         return drafts.all.get(name)?.value ? revealField(drafts, name) : nothing;
+    }
+    if (drafts.all.get(name)?.hasPassword && drafts.all.get(name)?.value !== null) {
+        return passwordField(drafts, name);
     }
     if (!choice.isShared || isChoice || drafts.all.get(name)?.value === null) {
         return nothing;
@@ -36,6 +39,26 @@ function revealField(drafts, name) {
     return html`<p class="secrecy">
         <label><input type="checkbox" .checked=${isRevealed} @change=${changed} /> ${t('reveal')}</label>
     </p>`;
+}
+
+/**
+ * @param {import('../changes/drafts.js').Drafts} drafts
+ * @param {string} name whose new value contains a password
+ */
+function passwordField(drafts, name) {
+    const isSecret = drafts.secrets.has(name);
+    const choose = (/** @type {boolean} */ hides) => () => {
+        drafts.revealed[hides ? 'delete' : 'add'](name);
+        drafts.markSecret(name, hides);
+    };
+    const isReadable = drafts.revealed.has(name);
+    return html`<p class="secrecy">
+            <label><input type="radio" name="secrecy" .checked=${isSecret} @change=${choose(true)} /> ${t('secret')}</label>
+            <label
+                ><input type="radio" name="secrecy" .checked=${isReadable} @change=${choose(false)} /> ${t('readable')}</label
+            >
+        </p>
+        ${isSecret ? html`<p class="muted">${t('secretHint')}</p>` : nothing}`;
 }
 
 /** By the result of {@link secrecy}. */
