@@ -527,11 +527,6 @@ public interface RaftConfigLog extends BasicLogger {
             + "password in the environment variable QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD.")
     void apiWithoutAdmin();
 
-    @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 5211, value = "%s is not read as it is written, so a login with the written text fails. Quarkus reads $$ and "
-            + "\\$ as $, and ${...} as a variable. Ignore this if you meant that, or else choose a text without $.")
-    void passwordChanged(String setting);
-
     @LogMessage(level = Logger.Level.ERROR)
     @Message(id = 5212, value = "Nobody can log in with %s, because Java could not decode some of its characters. Start the "
             + "application with LC_ALL=C.UTF-8 and write the text in UTF-8, or use only ASCII characters.")

@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime;
 
+import io.quarkiverse.raftconfig.runtime.settings.AdminPasswordSetting;
 import io.quarkus.runtime.configuration.ConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilder;
 
@@ -8,6 +9,6 @@ public final class RaftConfigBuilder implements ConfigBuilder {
     @Override
     public SmallRyeConfigBuilder configBuilder(SmallRyeConfigBuilder builder) {
         ToolCommand.runIfGiven();
-        return builder.withSources(new RaftConfigSourceFactory(builder));
+        return AdminPasswordSetting.addTo(builder).withSources(new RaftConfigSourceFactory(builder));
     }
 }

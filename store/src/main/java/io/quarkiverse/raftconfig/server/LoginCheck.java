@@ -20,8 +20,6 @@ import io.smallrye.config.SmallRyeConfig;
 final class LoginCheck {
     static final String HAS_PROVIDER = "quarkus.oidc.tenant-enabled";
 
-    private static final String CLIENT_SECRET = "quarkus.oidc.credentials.secret";
-
     void check(@Observes StartupEvent start, SmallRyeConfig config) {
         if (!hasUsers(config) && !config.getValue(HAS_PROVIDER, Boolean.class)) {
             throw new ConfigurationException("""
@@ -32,7 +30,7 @@ final class LoginCheck {
         }
         var names = new TreeSet<String>();
         config.getPropertyNames().forEach(names::add);
-        names.stream().filter(name -> name.startsWith(PasswordErrors.USERS) || name.equals(CLIENT_SECRET))
+        names.stream().filter(name -> name.startsWith(StorePasswords.USERS) || name.equals(StorePasswords.CLIENT_SECRET))
                 .forEach(name -> PasswordSettings.check(config, name));
     }
 

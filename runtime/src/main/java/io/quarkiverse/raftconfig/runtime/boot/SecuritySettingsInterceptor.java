@@ -13,6 +13,7 @@ import io.quarkiverse.raftconfig.properties.name.LoggingSettings;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.SecuritySettings;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
+import io.quarkiverse.raftconfig.runtime.source.LiteralPasswords;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
@@ -85,11 +86,13 @@ public final class SecuritySettingsInterceptor implements ConfigSourceIntercepto
     }
 
     private static @Nullable ConfigValue read(ConfigSourceInterceptorContext context, String name, NameRules rules) {
-        ConfigValue value = context.proceed(name);
-        String raw = value == null ? null : value.getRawValue();
-        if (raw != null && raw.contains("${")) {
-            rules.protectReferences(name, PropertyReferences.in(raw, context::proceed));
-        }
-        return value;
+        return LiteralPasswords.asLookupOf(name, () -> {
+            ConfigValue value = context.proceed(name);
+            String raw = value == null ? null : value.getRawValue();
+            if (raw != null && raw.contains("${")) {
+                rules.protectReferences(name, PropertyReferences.in(raw, context::proceed));
+            }
+            return value;
+        });
     }
 }

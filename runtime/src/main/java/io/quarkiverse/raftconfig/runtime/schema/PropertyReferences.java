@@ -15,6 +15,7 @@ import io.quarkiverse.raftconfig.compat.QuarkusCompat;
 import io.quarkiverse.raftconfig.fleet.checks.model.ChangeEffect;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
+import io.quarkiverse.raftconfig.runtime.source.LiteralPasswords;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.Expressions;
@@ -91,15 +92,21 @@ public final class PropertyReferences {
         Set<String> referenced = new HashSet<>();
         // Replicated values have no expressions, but hide those that come back when they are removed.
         Set<String> all = new HashSet<>(source.without(() -> source.lookups(() -> Expressions.withoutExpansion(() -> {
-            String text = config.getConfigValue(name).getValue();
-            if (text != null && text.contains("${")) {
-                referenced.addAll(in(text, config::getConfigValue));
-                referenced.addAll(new PropertyReferences(config::getConfigValue, () -> known(config, schema)).of(text));
-            }
+            referenced.addAll(LiteralPasswords.asLookupOf(name, () -> referenced(name, config, schema)));
         }))));
         all.addAll(referenced);
         all.remove(ParsedName.of(name).withoutProfile());
         return all.isEmpty() ? Inputs.NONE : new Inputs(Set.copyOf(all), Set.copyOf(referenced));
+    }
+
+    private static Set<String> referenced(String name, SmallRyeConfig config, Schema schema) {
+        String text = config.getConfigValue(name).getValue();
+        if (text == null || !text.contains("${")) {
+            return Set.of();
+        }
+        Set<String> names = new HashSet<>(in(text, config::getConfigValue));
+        names.addAll(new PropertyReferences(config::getConfigValue, () -> known(config, schema)).of(text));
+        return names;
     }
 
     private static Set<String> known(SmallRyeConfig config, Schema schema) {

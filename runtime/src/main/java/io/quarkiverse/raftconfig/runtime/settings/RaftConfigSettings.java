@@ -163,7 +163,7 @@ public interface RaftConfigSettings {
     /**
      * The password of the user `admin`, who may do everything in the HTTP API and the console. It opens nothing else in the
      * application, and works beside the application's own login. Set the same password on all members, from a Kubernetes Secret
-     * or an environment variable. Quarkus reads `$$` in it as `$`, and `${` as the start of a variable.
+     * or an environment variable.
      */
     @ConfigDocDefault("none: only the logins of the application")
     Optional<String> adminPassword();

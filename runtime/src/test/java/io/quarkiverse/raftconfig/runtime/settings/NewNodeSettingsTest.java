@@ -20,6 +20,7 @@ import io.quarkus.runtime.LaunchMode;
 
 /** The first start of a node: nothing has to be said twice, and one error names all that is missing. */
 class NewNodeSettingsTest {
+    private static final String ADMIN_PASSWORD = "QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD";
     private static final String MEMBERS = "a=localhost:7421,b=localhost:7422";
 
     @Test
@@ -86,9 +87,37 @@ class NewNodeSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({ "a$${x, a${x", "a$${x:}b, a${x:}b", "a$${x::y}b, a${x::y}b", "a$$$$b, a$$b", "a$b, a$b" })
-    void aPasswordIsExpandedOnce(String written, String meant) {
-        assertThat(TestSettings.read(NORMAL, Map.of(), Map.of("QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD", written)).adminPassword())
-                .contains(meant);
+    @CsvSource({ "a$${x, a${x", "a$${x:}b, a${x:}b", "a$${x::y}b, a${x::y}b", "a$$$$b, a$$b", "a$b, a$b", "a${x:y}b, ayb" })
+    void aPasswordInAFileIsExpandedOnce(String written, String meant) {
+        assertThat(TestSettings.read(NORMAL, Map.of("admin-password", written)).adminPassword()).contains(meant);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "Tr0ub$$dor", "a\\$b", "a\\\\$$", "a$", "a${x", "a${x:}b", "a${x::y}b", "$${x}", "${x}}" })
+    void aPasswordFromAVariableIsLiteral(String password) {
+        assertThat(TestSettings.read(NORMAL, Map.of(), Map.of(ADMIN_PASSWORD, password)).adminPassword()).contains(password);
+        assertThat(TestSettings.read(NORMAL, Map.of("admin-password", "${UNSET:${OURS}}"), Map.of("OURS", password))
+                .adminPassword()).contains(password);
+    }
+
+    @Test
+    void aVariableThatOnlyNamesAnotherOneIsNoPassword() {
+        assertThat(TestSettings.read(NORMAL, Map.of(), Map.of(ADMIN_PASSWORD, "${OURS}", "OURS", "a$$b")).adminPassword())
+                .contains("a$$b");
+        assertThatThrownBy(() -> TestSettings.read(NORMAL, Map.of(), Map.of(ADMIN_PASSWORD, "${OURS}")))
+                .hasMessageContaining("admin-password refers to");
+    }
+
+    /** Stored secrets and other nodes depend on how these are read. */
+    @Test
+    void theKeyAndThePeerSecretAreStillExpanded() {
+        String rest = "0123456789abcdefghijklmnopqrstuvwxyzABCD";
+
+        ValidatedSettings read = TestSettings.read(NORMAL, Map.of("admin-password", "${OURS}", "peer.secret", "${OURS}"),
+                Map.of("OURS", "a$$" + rest, "QUARKUS_RAFT_CONFIG_SECRETS_KEY", "b$$" + rest));
+
+        assertThat(read.adminPassword()).contains("a$$" + rest);
+        assertThat(read.mapping().peer().secret()).contains("a$" + rest);
+        assertThat(read.mapping().secrets().key()).contains("b$" + rest);
     }
 }

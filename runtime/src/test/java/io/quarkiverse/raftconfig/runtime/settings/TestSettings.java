@@ -56,7 +56,7 @@ public final class TestSettings {
             read.set(SettingsReader.read(context, launchMode));
             return List.of();
         };
-        new SmallRyeConfigBuilder()
+        AdminPasswordSetting.addTo(new SmallRyeConfigBuilder())
                 .addDefaultInterceptors()
                 .withSources(new PropertiesConfigSource(properties, "test", 250), new EnvConfigSource(environment, 300))
                 .withSources(factory)

@@ -13,6 +13,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -53,15 +55,17 @@ class EmbeddedLoginIT {
         }
     }
 
-    @Test
-    void warnsOfAPasswordThatIsNotReadAsItIsWritten() {
+    @ParameterizedTest
+    @CsvSource({ VARIABLE + ", Tr0ub$$dor", VARIABLE + ", Tr0ub${canary::x}\\$${", "OURS, Tr0ub${canary::x}${" })
+    void aPasswordFromAVariableIsLiteral(String variable, String password) {
         try (Replica shop = shop()) {
-            shop.set(VARIABLE, "Tr0ub$$dor");
+            shop.writeFile("config/application.properties", "quarkus.raft-config.admin-password=${OURS}");
+            shop.set(variable, password);
             start(shop);
 
-            assertThat(status(shop, CONSOLE, "Tr0ub$dor")).isEqualTo(200);
-            assertThat(shop.log()).content().containsOnlyOnce("admin-password is not read as it is written")
-                    .doesNotContain("Tr0ub");
+            assertThat(status(shop, CONSOLE + "v1/status", password)).isEqualTo(200);
+            assertThat(status(shop, CONSOLE, "Tr0ub$dor")).isEqualTo(401);
+            assertThat(shop.log()).content().doesNotContain("admin-password", "Tr0ub", "canary");
         }
     }
 

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.it.cluster.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.nullValue;
+import static org.hamcrest.Matchers.oneOf;
 import static org.hamcrest.Matchers.startsWith;
 import static org.hamcrest.Matchers.startsWithIgnoringCase;
 
@@ -46,21 +47,34 @@ class StoreLoginIT {
     private Path directory;
 
     @Test
-    void warnsOfAPasswordThatIsNotReadAsItIsWritten() {
+    void aPasswordFromAVariableIsLiteral() {
         try (Replica store = store()) {
-            // given two passwords with two dollar signs, one of them in a variable, and a password with one
+            // given passwords in variables, and in variables to which the file refers
+            Map<String, String> passwords = Map.of("admin", "Xy$$42", "olga", "Xy$$43\\$-${shop.banner}", "sam",
+                    "Xy${hunter2::hunter3}${", "tom", "Xy${hunter2::hunter3}${shop.banner}${");
             store.set(ADMIN_PASSWORD, "Xy$$42");
-            store.writeFile("config/application.properties", USERS + "olga=${OLGA_PASSWORD}\n" + USERS + "sam=${SAM_PASSWORD}");
-            store.set("OLGA_PASSWORD", "Xy$$43");
-            store.set("SAM_PASSWORD", "Xy$44");
+            store.set("QUARKUS_SECURITY_USERS_EMBEDDED_USERS_TOM", passwords.get("tom"));
+            store.set("OLGA_PASSWORD", passwords.get("olga"));
+            store.set("SAM_PASSWORD", passwords.get("sam"));
+            store.writeFile("config/application.properties", """
+                    quarkus.security.users.embedded.users.olga=${OLGA_PASSWORD}
+                    quarkus.security.users.embedded.users.sam=${SAM_PASSWORD}
+                    quarkus.security.users.embedded.roles.olga=raft-config-admin
+                    quarkus.security.users.embedded.roles.sam=raft-config-admin
+                    quarkus.security.users.embedded.roles.tom=raft-config-admin""");
 
             // when the store starts
             start(store);
 
-            // then it reads the two signs as one, and the log names these users, but no password
-            browser(store).auth().preemptive().basic("admin", "Xy$42").get(CONSOLE).then().statusCode(200);
-            assertThat(store.log()).content().contains(USERS + "admin is not read as", USERS + "olga is not read as")
-                    .doesNotContain(USERS + "sam", "Xy$");
+            // then each logs in as it is written, and no part of it counts as the name of a property
+            passwords.forEach((user, password) -> browser(store).auth().preemptive().basic(user, password)
+                    .contentType("text/plain").body(user).put(CONSOLE + "v1/properties/shop.banner").then()
+                    .statusCode(oneOf(200, 201)));
+            assertThat(store.log()).content().doesNotContain(USERS, "Xy$", "hunter");
+
+            // and no other text logs in
+            Map.of("admin", "Xy$42", "olga", "${OLGA_PASSWORD}").forEach((user, password) -> browser(store).auth().preemptive()
+                    .basic(user, password).get(CONSOLE).then().statusCode(401));
         }
     }
 
@@ -94,16 +108,15 @@ class StoreLoginIT {
     @ValueSource(strings = { "first${hunter2", "first${hunter2::hunter3}" })
     void doesNotPrintAPasswordThatItCanNotRead(String password) {
         try (Replica store = store()) {
-            // given a password in a variable, as in k8s/store
-            store.writeFile("config/application.properties", USERS + "admin=${ADMIN_PASSWORD}");
-            store.set("ADMIN_PASSWORD", password);
+            // given a password in the file
+            store.writeFile("config/application.properties", USERS + "admin=" + password);
 
             // when the start has failed
             store.start();
             await().atMost(Cluster.START_TIMEOUT).until(() -> !store.isAlive());
 
             // then the log names the setting, and the remedy
-            assertThat(store.log()).content().doesNotContain("hunter", "first$").contains(USERS + "admin", "$${");
+            assertThat(store.log()).content().doesNotContain("hunter", "first$").contains(USERS + "admin", "into a variable");
         }
     }
 
