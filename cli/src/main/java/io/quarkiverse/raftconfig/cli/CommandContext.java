@@ -52,6 +52,8 @@ import picocli.CommandLine.ScopeType;
                 Variables override the file: RAFT_CONFIG_STAGING_URL, _USER, _CA_FILE.
                 Credentials come from RAFT_CONFIG_STAGING_PASSWORD or _ACCESS_TOKEN, from login, or from a prompt.
                 Without the name of a store, as in RAFT_CONFIG_PASSWORD, a variable applies to all stores.
+                Credentials go only by HTTPS or to localhost, unless the store has staging.insecure=true or
+                RAFT_CONFIG_STAGING_INSECURE=true. For a store without a name, set RAFT_CONFIG_INSECURE=true.
                 A proxy comes from https_proxy or http_proxy, and no_proxy.""")
 final class CommandContext {
     private static final int PAGE = 1000;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.Authenticator;
 import java.net.HttpURLConnection;
 import java.net.PasswordAuthentication;
+import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -28,10 +29,17 @@ record Connections(Duration timeout, @Nullable SSLSocketFactory tls, Map<String,
         System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
     }
 
+    /** Whether nobody on the network can read what is sent to {@code target}. */
+    static boolean isPrivate(URI target) {
+        return "https".equals(target.getScheme()) || ("http".equals(target.getScheme()) && HttpProxy.isLoopback(target));
+    }
+
     /** It is not connected yet. */
     HttpURLConnection open(URI target) throws IOException {
         HttpProxy proxy = proxyFor(target);
-        HttpURLConnection connection = (HttpURLConnection) target.toURL().openConnection(HttpProxy.select(target, environment));
+        // The system properties of Java can name a proxy even for this machine, and that proxy would see the credentials.
+        Proxy route = HttpProxy.isLoopback(target) ? Proxy.NO_PROXY : HttpProxy.select(target, environment);
+        HttpURLConnection connection = (HttpURLConnection) target.toURL().openConnection(route);
         String login = proxy == null ? null : proxy.login();
         if (login != null && connection instanceof HttpsURLConnection) {
             connection.setAuthenticator(new ProxyLogin(login));

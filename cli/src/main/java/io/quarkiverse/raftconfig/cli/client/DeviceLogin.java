@@ -10,6 +10,7 @@ public record DeviceLogin(StoreClient store, Terminal terminal) {
 
     /** Returns the person as the store knows them. */
     public Caller logIn() {
+        store.settings().requireMayGetCredentials();
         Json offer = store.loginOffer();
         if (offer.isMissing()) {
             throw new CommandFailure(ExitCode.REJECTED, "The store " + store.name() + " offers no login with a browser.",

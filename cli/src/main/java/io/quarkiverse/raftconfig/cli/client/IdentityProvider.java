@@ -73,7 +73,7 @@ record IdentityProvider(Connections connections) {
                 + ", which is not an https URL. Correct quarkus.raft-config.login.issuer of the store, or the provider.");
         try {
             URI uri = new URI(url);
-            if (!"https".equals(uri.getScheme()) && !("http".equals(uri.getScheme()) && HttpProxy.isLoopback(uri))) {
+            if (!Connections.isPrivate(uri)) {
                 throw insecure;
             }
             return uri;

@@ -55,6 +55,9 @@ final class Login {
     /** The value of the header; null without credentials. */
     @Nullable
     String authorization() throws NotRenewed {
+        if (saved != null || authorization != null) {
+            settings.requireMayGetCredentials();
+        }
         if (saved == null) {
             return authorization;
         } else if (saved.hasExpired()) {
@@ -72,7 +75,9 @@ final class Login {
     boolean renew(BooleanSupplier offersLogin) throws NotRenewed {
         if (saved != null) {
             return renew(saved);
-        } else if (authorization != null || (settings.user().isEmpty() && offersLogin.getAsBoolean())) {
+        } else if (authorization != null || !settings.mayGetCredentials()) {
+            return false;
+        } else if (settings.user().isEmpty() && offersLogin.getAsBoolean()) {
             return false;
         }
         settings.user().or(() -> terminal.keyboard().ask("User for " + settings.name() + ": ", false))
@@ -96,17 +101,19 @@ final class Login {
         String variables = settings.variableName("user") + " and " + settings.variableName("password") + ", or "
                 + settings.variableName("access-token") + ".";
         String message = store + " needs a login";
-        String wayOut = "Set " + variables;
+        List<String> waysOut = List.of("Set " + variables);
         if (saved != null) {
             message = "Your login at " + settings.name() + " has ended";
-            wayOut = logIn;
+            waysOut = List.of(logIn);
         } else if (authorization != null) {
             message = store + " has rejected the credentials: "
                     + (user == null ? "an access token" : "the password of " + user);
+        } else if (!settings.mayGetCredentials()) {
+            waysOut = settings.whyNoCredentials();
         } else if (offersLogin.getAsBoolean()) {
-            wayOut = logIn;
+            waysOut = List.of(logIn);
         }
-        return new CommandFailure(ExitCode.REJECTED, Stream.concat(Stream.of(wayOut), otherCauses.stream()).toList(),
+        return new CommandFailure(ExitCode.REJECTED, Stream.concat(waysOut.stream(), otherCauses.stream()).toList(),
                 Json.EMPTY.with("type", Response.PROBLEM + "unauthorized").with("title", "Authentication is required")
                         .with("status", HttpURLConnection.HTTP_UNAUTHORIZED).with("detail", message).with("user", user));
     }

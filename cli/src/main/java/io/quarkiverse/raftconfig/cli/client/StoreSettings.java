@@ -23,12 +23,12 @@ import io.quarkiverse.raftconfig.cli.terminal.ByteOrderMark;
 
 /**
  * The settings of one store. For {@code staging}, the setting {@code user} comes from the first of these:
- * {@code RAFT_CONFIG_STAGING_USER}, {@code staging.user} in the file of stores, {@code RAFT_CONFIG_USER}. {@link #user} is an
- * exception. Errors never repeat a URL or a line of the file, because these may have a password.
+ * {@code RAFT_CONFIG_STAGING_USER}, {@code staging.user} in the file of stores, {@code RAFT_CONFIG_USER}. {@link #user} and
+ * {@link #isInsecure} are exceptions. Errors never repeat a URL or a line of the file, because these may have a password.
  */
 public final class StoreSettings {
     private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w-]*");
-    private static final List<String> KEYS = List.of("url", "user", "ca-file");
+    private static final List<String> KEYS = List.of("url", "user", "ca-file", "insecure");
 
     private final Map<String, String> environment;
     /** Null for a store that is given by its URLs. */
@@ -79,6 +79,38 @@ public final class StoreSettings {
     Optional<String> user() {
         return own("password").isPresent() && variable("password").isPresent() ? get("user")
                 : nonEmpty(variableName("user")).or(() -> variable("user")).or(() -> get("user"));
+    }
+
+    /** Whether each address has TLS or is on this machine, or the user has marked the store as insecure. */
+    boolean mayGetCredentials() {
+        return isInsecure() || addresses.stream().allMatch(StoreSettings::isPrivate);
+    }
+
+    /** @throws CommandFailure unless the store {@linkplain #mayGetCredentials may get credentials} */
+    void requireMayGetCredentials() {
+        if (!mayGetCredentials()) {
+            throw new CommandFailure(ExitCode.USAGE, whyNoCredentials(), Json.MISSING);
+        }
+    }
+
+    /** With the ways out. */
+    List<String> whyNoCredentials() {
+        String exposed = addresses.stream().filter(it -> !isPrivate(it)).findFirst().orElseThrow();
+        return List.of(
+                "The command sends no credentials to " + exposed.replace("/raft-config/v1", "")
+                        + ", because others could read them on the way.",
+                "Use https://, or a tunnel to localhost, such as kubectl port-forward.",
+                "If you trust the network, set " + variableName("insecure") + "=true"
+                        + (name == null ? "." : ", or add " + name + ".insecure=true to " + path() + "."));
+    }
+
+    /** The variable without a name must not mark all named stores at once. */
+    private boolean isInsecure() {
+        return (name == null ? variable("insecure") : own("insecure")).map(Boolean::parseBoolean).orElse(false);
+    }
+
+    private static boolean isPrivate(String address) {
+        return Connections.isPrivate(URI.create(address));
     }
 
     Map<String, String> environment() {
@@ -158,7 +190,7 @@ public final class StoreSettings {
         }
         if (!properties.stringPropertyNames().stream()
                 .allMatch(it -> it.equals("default") || KEYS.contains(it.substring(it.indexOf('.') + 1)))) {
-            throw CommandFailure.usage(path + " may have only default, NAME.url, NAME.user and NAME.ca-file.",
+            throw CommandFailure.usage(path + " may have only default, NAME.url, NAME.user, NAME.ca-file and NAME.insecure.",
                     "Put a password into the variable RAFT_CONFIG_NAME_PASSWORD.");
         }
         if (properties.values().toString().indexOf('\uFFFD') >= 0) {

@@ -117,8 +117,8 @@ class WebhookProxyIT {
         soon().atMost(Cluster.START_TIMEOUT).until(() -> !partner.requests("/events").isEmpty());
 
         // and the command passes the same proxy with the same variable, and the log has no password
-        assertThat(shell.run("http_proxy=" + proxy.url() + " no_proxy=10.0.0.0/8 raft-config get shop.banner --app orders "
-                + "--store http://store.test").success()).contains("Sale");
+        assertThat(shell.run("http_proxy=" + proxy.url() + " no_proxy=10.0.0.0/8 RAFT_CONFIG_INSECURE=true "
+                + "raft-config get shop.banner --app orders --store http://store.test").success()).contains("Sale");
         assertThat(store.logTails(1000)).contains("RAFTCFG05520").doesNotContain(CompanyProxy.PASSWORD, "RAFTCFG05403");
     }
 

@@ -346,7 +346,7 @@ class CommandSafetyIT {
             }
 
             // Only the proxy knows this name.
-            String get = "raft-config get 'hosts[0]' --app nginx --store http://store.invalid";
+            String get = "RAFT_CONFIG_INSECURE=true raft-config get 'hosts[0]' --app nginx --store http://store.invalid";
             assertThat(shell.run("http_proxy=127.0.0.1:" + port + " no_proxy= " + get).success()).isEqualTo("1\n");
         } finally {
             nginx.destroy();

@@ -136,8 +136,8 @@ class KubernetesRestartIT {
 
         /** Returns the output of the real command, and then its exit code. */
         String command(String arguments) {
-            String output = kubernetes.run("env", "RAFT_CONFIG_STORE=http://" + address, "RAFT_CONFIG_USER=admin",
-                    "RAFT_CONFIG_PASSWORD=" + password, "sh", "-c",
+            String output = kubernetes.run("env", "RAFT_CONFIG_STORE=http://" + address, "RAFT_CONFIG_INSECURE=true",
+                    "RAFT_CONFIG_USER=admin", "RAFT_CONFIG_PASSWORD=" + password, "sh", "-c",
                     "timeout 900 \"$0\" " + arguments + " < /dev/null; echo exit code $?",
                     StorePage.ROOT.resolve("cli/raft-config").toString());
             System.out.print("$ raft-config " + arguments + "\n" + output);
