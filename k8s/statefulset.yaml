@@ -139,7 +139,7 @@ spec:
               value: 10m
             # A new store is founded from the backup in the Secret shop-restore, if there is one:
             # kubectl create secret generic shop-restore --from-file=shop.backup
-            - name: QUARKUS_RAFT_CONFIG_STARTUP_BACKUP
+            - name: QUARKUS_RAFT_CONFIG_STARTUP_BACKUP_IF_PRESENT
               value: /etc/raft-config-restore
             # run-java.sh would give the heap 80 % of the memory limit. Classes, threads, buffers and the page cache of the log need the rest.
             - name: JAVA_MAX_MEM_RATIO

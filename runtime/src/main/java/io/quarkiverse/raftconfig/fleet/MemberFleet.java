@@ -48,6 +48,7 @@ public final class MemberFleet implements Fleet, MessageReceiver {
     private final TrialParticipantHost participant;
     private final DownstreamNodes below;
     private final RollCalls rollCalls;
+    private final BackupOffers backupOffers;
     private volatile ConnectedFollowers followers = ConnectedFollowers.NONE;
     private volatile @Nullable QueryableApplication own;
 
@@ -61,6 +62,7 @@ public final class MemberFleet implements Fleet, MessageReceiver {
         NodeIdentity self = node.status().identity();
         this.participant = new TrialParticipantHost(self.nodeId().value(), self.storageId().low(), loop);
         this.rollCalls = new RollCalls(messenger, applications, () -> own, this::followers, self.nodeId().value());
+        this.backupOffers = new BackupOffers(node);
     }
 
     /** Starts a member with its fleet. {@link RaftNode#open} has the parameters and the exceptions. */
@@ -103,6 +105,8 @@ public final class MemberFleet implements Fleet, MessageReceiver {
         } else if (frame instanceof FeedFrame.Starts starts) {
             var _ = applications.starts().add(starts.others());
             return CompletableFuture.completedFuture(FeedFrameCodec.encode(FeedFrame.Starts.EMPTY));
+        } else if (frame instanceof FeedFrame.BackupOffer offer) {
+            return CompletableFuture.completedFuture(backupOffers.answer(from, offer));
         } else if (frame instanceof FeedFrame.Census) {
             return applications.census().thenApply(FeedFrameCodec::encode);
         } else if (frame instanceof FeedFrame.Try request) {
@@ -142,6 +146,10 @@ public final class MemberFleet implements Fleet, MessageReceiver {
     /** The applications on all members and followers. */
     public RunningApplications applications() {
         return applications;
+    }
+
+    public BackupOffers backupOffers() {
+        return backupOffers;
     }
 
     public RollCalls rollCalls() {

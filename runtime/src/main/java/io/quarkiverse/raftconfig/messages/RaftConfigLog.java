@@ -439,9 +439,19 @@ public interface RaftConfigLog extends BasicLogger {
     void backupRestored(String nodeId, String file, long revision, String takenAt);
 
     @LogMessage(level = Logger.Level.INFO)
-    @Message(id = 1266, value = "Node %s does not restore %s (quarkus.raft-config.startup.backup), because the store has data, "
-            + "at revision %d. Remove that backup from the deployment, or it is restored when all disks are lost.")
-    void backupNotRestored(String nodeId, String path, long revision);
+    @Message(id = 1266, value = "Node %s does not restore %s (%s), because the store is in use, at revision %d. "
+            + "Remove that backup from the deployment, or it is restored when all disks are lost.")
+    void backupNotRestored(String nodeId, String path, String setting, long revision);
+
+    @LogMessage(level = Logger.Level.INFO)
+    @Message(id = 1270, value = "Node %s does not need a backup from the empty directory %s (quarkus.raft-config.startup.backup), "
+            + "because the store is in use. If a new store may begin empty, rename the setting to "
+            + "quarkus.raft-config.startup.backup-if-present.")
+    void backupDirectoryEmpty(String nodeId, String path);
+
+    @LogMessage(level = Logger.Level.INFO)
+    @Message(id = 1271, value = "The members have different backups, and node %s has restored the newest: %s.")
+    void newestBackupChosen(String nodeId, String backups);
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1227, value = "Node %s listens on port %d (quarkus.raft-config.peer.port), but "

@@ -73,7 +73,7 @@ record MemberVolumes(ApplicationWorkload workload, StatefulSetSpec set, Stateful
     /** The application may have a backup or a volume of its own, because a Secret holds only 1 MiB. */
     private void addRestore(Volume volume) {
         PodSettings settings = workload.settings(pod());
-        if (settings.has("startup.backup")) {
+        if (settings.has("startup.backup") || settings.has("startup.backup-if-present")) {
             return;
         } else if (!isVolume(volume.getName())) {
             pod().getVolumes().add(volume);
@@ -82,7 +82,7 @@ record MemberVolumes(ApplicationWorkload workload, StatefulSetSpec set, Stateful
         if (isFree(mount)) {
             mounts().add(mount);
         }
-        settings.set("startup.backup", mount.getMountPath());
+        settings.set("startup.backup-if-present", mount.getMountPath());
     }
 
     private boolean isOnClaim(String directory) {

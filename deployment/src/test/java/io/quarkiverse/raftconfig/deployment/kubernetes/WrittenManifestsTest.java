@@ -69,6 +69,9 @@ class WrittenManifestsTest {
         assertThat(pod(decorated(set("", "", ""))).getVolumes()).filteredOn(it -> it.getSecret() != null).singleElement()
                 .matches(it -> it.getSecret().getOptional() && it.getSecret().getSecretName().equals("shop-restore"));
 
+        assertThat(pod(decorated(set("", "", ""))).getContainers().getFirst().getEnv()).extracting(it -> it.getName())
+                .contains("QUARKUS_RAFT_CONFIG_STARTUP_BACKUP_IF_PRESENT").doesNotContain("QUARKUS_RAFT_CONFIG_STARTUP_BACKUP");
+
         PodSpec withClaim = pod(
                 decorated(set("", "volumes: [{name: raft-config-restore, persistentVolumeClaim: {claimName: backups}}]", "")));
         assertThat(withClaim.getVolumes()).noneMatch(it -> it.getSecret() != null);

@@ -13,6 +13,7 @@ import java.util.random.RandomGenerator;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
 import io.quarkiverse.raftconfig.cluster.node.host.ListenerNotifier;
+import io.quarkiverse.raftconfig.cluster.node.request.MemberQueryService;
 import io.quarkiverse.raftconfig.cluster.node.request.NodeRequests;
 import io.quarkiverse.raftconfig.cluster.node.snapshot.NodeSnapshots;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
@@ -238,6 +239,11 @@ public final class RaftNode implements MemberNode {
     public CompletionStage<List<Bytes>> send(Predicate<NodeId> members, Bytes message, boolean isForWrite, long timeoutMillis) {
         return begin(isForWrite ? checks : reads, timeoutMillis,
                 deadline -> requests.memberQueries().send(members, message, deadline));
+    }
+
+    /** As {@link MemberQueryService#sendToEach}. */
+    public CompletionStage<SortedMap<NodeId, Bytes>> sendToEach(Bytes message, Bytes ifUnknown, long timeoutMillis) {
+        return begin(reads, timeoutMillis, deadline -> requests.memberQueries().sendToEach(message, ifUnknown, deadline));
     }
 
     @Override

@@ -179,6 +179,40 @@ public sealed interface FeedFrame {
     }
 
     /**
+     * Between members, as a question and as its answer: the backup that the sender has for a store without data.
+     *
+     * @param cluster that was backed up. As the fields after it, it has a value only in the stage {@link Stage#FOUND}
+     */
+    record BackupOffer(Stage stage, String cluster, long revision, long takenAtMillis) implements FeedFrame {
+        public static final BackupOffer UNREAD = new BackupOffer(Stage.UNREAD, "", 0, 0);
+        public static final BackupOffer NONE = new BackupOffer(Stage.NONE, "", 0, 0);
+        public static final BackupOffer MISSING = new BackupOffer(Stage.MISSING, "", 0, 0);
+        public static final BackupOffer SETTLED = new BackupOffer(Stage.SETTLED, "", 0, 0);
+
+        /** How far the sender is. */
+        public enum Stage {
+            /** It may have a backup, but has not read it. */
+            UNREAD,
+            /** It has no backup, and needs none. */
+            NONE,
+            /** It waits for a backup. */
+            MISSING,
+            /** It has read a backup. */
+            FOUND,
+            /** It has let its application start. */
+            SETTLED
+        }
+
+        public static BackupOffer found(String cluster, long revision, long takenAtMillis) {
+            return new BackupOffer(Stage.FOUND, cluster, revision, takenAtMillis);
+        }
+
+        public boolean hasBackup() {
+            return stage == Stage.FOUND;
+        }
+    }
+
+    /**
      * From a follower: a request for the members. From a source: a check, a roll call or a {@link FeedRequest.Await}.
      *
      * @param id unique among the open requests of the connection

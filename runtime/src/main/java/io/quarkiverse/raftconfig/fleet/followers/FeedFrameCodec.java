@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
 import io.quarkiverse.raftconfig.fleet.checks.model.ReasonCodec;
 import io.quarkiverse.raftconfig.fleet.checks.model.SchemaDescription;
 import io.quarkiverse.raftconfig.fleet.checks.model.UsedNames;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame.BackupOffer.Stage;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame.Step;
 import io.quarkiverse.raftconfig.fleet.followers.TrialBranch.Presence;
 import io.quarkiverse.raftconfig.fleet.followers.TrialTally.InstanceResult;
@@ -74,6 +75,7 @@ public final class FeedFrameCodec {
     private static final List<Vote> VOTES = List.of(Vote.OBJECTED, Vote.LOST, Vote.OPEN, Vote.FINE);
     private static final List<Use> USES = List.of(Use.UNDECLARED, Use.IDLE, Use.AT_WORK);
     private static final List<Presence> PRESENCES = List.of(Presence.CONNECTED, Presence.ASKED, Presence.AWAY);
+    private static final List<Stage> STAGES = List.of(Stage.UNREAD, Stage.NONE, Stage.MISSING, Stage.FOUND, Stage.SETTLED);
     /** Their codes are their places, from 1 on. */
     private static final List<FeedResponse.FailureCause> KINDS = List.of(FeedResponse.FailureCause.UNAVAILABLE,
             FeedResponse.FailureCause.OUTCOME_UNKNOWN, FeedResponse.FailureCause.STORE_FULL,
@@ -165,7 +167,12 @@ public final class FeedFrameCodec {
             .add(15, FeedFrame.Starts.class, FeedFrameCodec::write, FeedFrameCodec::starts)
             .add(16, FeedFrame.Skip.class,
                     FeedFrameCodec::write, (in, version) -> new FeedFrame.Skip(in.bytes(),
-                            alive(in, EXTENDED).after(version < EXTENDED ? 0 : in.count(0))));
+                            alive(in, EXTENDED).after(version < EXTENDED ? 0 : in.count(0))))
+            .add(17, FeedFrame.BackupOffer.class,
+                    (out, it) -> out.u8(STAGES.indexOf(it.stage())).string(it.cluster()).i64(it.revision())
+                            .i64(it.takenAtMillis()),
+                    in -> new FeedFrame.BackupOffer(ApplicationCodec.constant(STAGES, in), in.string(), in.natural(),
+                            in.i64()));
 
     private FeedFrameCodec() {
     }

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
 import io.quarkiverse.raftconfig.cluster.disk.MemoryRaftStore;
 import io.quarkiverse.raftconfig.cluster.disk.mapdb.MapDbAvailability;
 import io.quarkiverse.raftconfig.cluster.disk.mapdb.MapDbRaftStore;
@@ -179,12 +180,19 @@ final class MemberStart {
             new CertificateReloader(name.value(), certificates, loop, threads.executors().files(),
                     transport::certificatesChanged).begin();
         }
+        new StartLog(own, raft).warnOfPeerSettings();
         // Before a follower can connect, and take the empty state.
-        own.mapping().startup().backup().ifPresent(it -> new StartupRestore(own, raft, encryption, it).restoreIfStoreIsEmpty());
+        new StartupRestore(own, fleet, encryption).restoreIfStoreIsEmpty(isInUse());
         if (own.followersPort().isPresent()) {
             node.servesAt(FollowersPort.open(own, name, fleet, credentials, encryption));
         }
         return node;
+    }
+
+    /** Whether an application has started with this data before. Only production keeps a record of that. */
+    private boolean isInUse() {
+        return !isBlank
+                && (settings.launchMode() != LaunchMode.NORMAL || LastStartOutcome.in(directory.path()).revision() != null);
     }
 
     private MemberFleet startRaft(ValidatedSettings own, RaftNode.Ports ports) {

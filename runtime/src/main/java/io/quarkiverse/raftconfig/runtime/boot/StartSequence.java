@@ -138,7 +138,6 @@ public final class StartSequence {
         RaftStore store = member.openStoreAndCheckIdentity();
         EmbeddedNode node = member.startRaftAndOpenPorts(store, names);
         StartLog log = new StartLog(node.settings(), node.node());
-        log.warnOfPeerSettings();
         StartWait wait = new StartWait(node.settings(), node.node());
         wait.awaitState();
         node.applicationBegins(wait.awaitNewerValuesIfNeeded());

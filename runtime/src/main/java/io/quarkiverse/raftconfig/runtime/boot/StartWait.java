@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.quarkiverse.raftconfig.cluster.disk.LastStartOutcome;
@@ -39,14 +40,14 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
 
     void awaitState() {
         if (mode == Mode.CAUGHT_UP) {
-            await(node.caughtUp(), "the current values (" + key("startup.mode") + "=caught-up)");
+            await(node.caughtUp(), () -> "the current values (" + key("startup.mode") + "=caught-up)");
         } else {
-            await(node.firstState(), "its peer port");
+            await(node.firstState(), () -> "its peer port");
         }
     }
 
     /** As {@link #awaitOrStop}, for up to {@code startup.timeout}. */
-    void await(CompletionStage<Void> stage, String what) {
+    void await(CompletionStage<Void> stage, Supplier<String> what) {
         awaitOrStop(stage, what, startupTimeoutMillis);
     }
 
@@ -59,7 +60,7 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
         // The values of a data directory are for an outage. They must not let an application start whose token was withdrawn.
         if (settings.scope() != null && node.status().hasState()) {
             CompletableFuture<Void> answer = follower.firstAnswer().toCompletableFuture().copy();
-            awaitOrStop(answer.completeOnTimeout(null, CURRENT_MILLIS, TimeUnit.MILLISECONDS), "the check of its token",
+            awaitOrStop(answer.completeOnTimeout(null, CURRENT_MILLIS, TimeUnit.MILLISECONDS), () -> "the check of its token",
                     Long.MAX_VALUE);
         }
     }
@@ -70,7 +71,7 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
             return;
         }
         awaitOrStop(follower.firstState().toCompletableFuture().copy().completeOnTimeout(null, startupTimeoutMillis,
-                TimeUnit.MILLISECONDS), "its first values", Long.MAX_VALUE);
+                TimeUnit.MILLISECONDS), () -> "its first values", Long.MAX_VALUE);
         if (!node.status().hasState() && follower.isRejected()) {
             throw StartErrors.wrong("follow",
                     "The start failed, because the address is wrong, or the credentials of this node were rejected. "
@@ -105,7 +106,7 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
         CompletionStage<?> current = node.isFollower() ? node.readLinearizable(millis) : node.caughtUp();
         CompletableFuture<Boolean> isCurrent = current.handle((result, failure) -> failure == null)
                 .toCompletableFuture().completeOnTimeout(false, millis, TimeUnit.MILLISECONDS);
-        awaitOrStop(isCurrent.thenApply(it -> null), "the current values, for at most " + millis + " ms, because " + why,
+        awaitOrStop(isCurrent.thenApply(it -> null), () -> "the current values, for at most " + millis + " ms, because " + why,
                 Long.MAX_VALUE);
         if (!isCurrent.join()) {
             RaftConfigLog.LOG.startsWithoutCurrentValues(node.status().nodeName(), node.state().revision());
@@ -113,11 +114,11 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
     }
 
     /** @param what describes {@code stage}, for messages; a node without a state reports its own reason instead */
-    private void awaitOrStop(CompletionStage<Void> stage, String what, long timeoutMillis) {
+    private void awaitOrStop(CompletionStage<Void> stage, Supplier<String> what, long timeoutMillis) {
         CompletableFuture<Void> awaited = stage.toCompletableFuture().copy();
         // Quarkus stops a process only after its start has finished, so a waiting start is ended here.
         Thread stopping = new Thread(() -> awaited.completeExceptionally(new CancellationException(
-                "The process was stopped during the start. " + waiting(what))), "raft-config-stop-start");
+                "The process was stopped during the start. " + waiting(what.get()))), "raft-config-stop-start");
         Runtime.getRuntime().addShutdownHook(stopping);
         try {
             await(awaited, what, timeoutMillis);
@@ -130,7 +131,7 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
         }
     }
 
-    private void await(CompletableFuture<Void> awaited, String what, long timeoutMillis) {
+    private void await(CompletableFuture<Void> awaited, Supplier<String> what, long timeoutMillis) {
         long startNanos = System.nanoTime();
         // A private store waits for no other node, so only a machine that is busy makes it late.
         long waitMillis = settings.hasPrivateStore() ? REPEAT_MILLIS : SILENT_MILLIS;
@@ -138,13 +139,13 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
             long leftMillis = timeoutMillis - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
             if (leftMillis <= 0) {
                 throw StartErrors.wrong("startup.timeout", "The start failed after " + timeoutMillis + " ms ("
-                        + key("startup.timeout") + "). " + waiting(what) + adviceAfterTimeout());
+                        + key("startup.timeout") + "). " + waiting(what.get()) + adviceAfterTimeout());
             }
             try {
                 awaited.get(Math.min(waitMillis, leftMillis), TimeUnit.MILLISECONDS);
                 return;
             } catch (TimeoutException e) {
-                logWait(waiting(what));
+                logWait(waiting(what.get()));
                 waitMillis = REPEAT_MILLIS;
             } catch (CancellationException e) {
                 throw StartErrors.failure(e);

@@ -2,120 +2,209 @@ package io.quarkiverse.raftconfig.runtime.boot;
 
 import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.LimitExceeded;
-import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.fleet.BackupOffers;
+import io.quarkiverse.raftconfig.fleet.MemberFleet;
+import io.quarkiverse.raftconfig.fleet.followers.FeedFrame.BackupOffer;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
-import io.quarkiverse.raftconfig.properties.bytes.MalformedStateException;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.RequestFingerprint;
 import io.quarkiverse.raftconfig.properties.command.RestorePart;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+import io.quarkiverse.raftconfig.runtime.boot.BackupLocation.Content;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.writes.steps.BackupRestorer;
 
 /**
- * Restores {@code startup.backup} into a store without data, before the application reads a value (docs/design/node.md). All
- * members may do that at once: they send the same parts, and the state rejects them as soon as it has data.
+ * Holds up the start of a member until a store without data has the newest backup of its members, or is known to get none
+ * (docs/design/node.md). A member without a backup waits too, because another one may have one.
+ *
+ * <pre>
+ * the members offer                              this member
+ * a backup, and a voter has not answered         waits
+ * backups of different stores                    fails
+ * backups of one store                           sends its own if that is the newest, and otherwise waits
+ * no backup, and one is settled                  starts, unless its own file is missing
+ * no backup, and one waits or has not answered   waits
+ * no backup                                      starts
+ * </pre>
  */
 final class StartupRestore {
-    private static final String SETTING = "startup.backup";
-    private static final long PAUSE_MILLIS = 250;
+    private static final long PAUSE_MILLIS = 100;
 
-    private final ValidatedSettings settings;
-    private final Node node;
+    private final MemberNode node;
+    private final BackupOffers offers;
     private final SecretEncryption encryption;
-    private final Path path;
+    private final ValidatedSettings settings;
+    private final @Nullable BackupLocation location;
     /** Null until the file is there. One attempt runs at a time. */
     private volatile @Nullable Loaded loaded;
+    /** What the last attempt has waited for. */
+    private volatile String awaited = "the members, to learn whether one of them has a backup";
 
     private record Loaded(Path file, Backup backup, List<RestorePart> parts) {
-    }
-
-    /** @param path a file, or a directory */
-    StartupRestore(ValidatedSettings settings, Node node, SecretEncryption encryption, Path path) {
-        this.settings = settings;
-        this.node = node;
-        this.encryption = encryption;
-        this.path = path;
-    }
-
-    /** Returns when the store has data, or if there is no backup. Otherwise the start fails. */
-    void restoreIfStoreIsEmpty() {
-        if (Files.isDirectory(path) && files().isEmpty()) {
-            return;
+        BackupOffer offer() {
+            return BackupOffer.found(backup.clusterId(), backup.revision(), backup.takenAtMillis());
         }
+    }
+
+    StartupRestore(ValidatedSettings settings, MemberFleet fleet, SecretEncryption encryption) {
+        this.settings = settings;
+        this.node = fleet.node();
+        this.offers = fleet.backupOffers();
+        this.encryption = encryption;
+        this.location = BackupLocation.of(settings.mapping().startup()).orElse(null);
+    }
+
+    /**
+     * Returns when the store has data, or may begin without. Otherwise the start fails.
+     *
+     * @param isInUse whether an application has started with this data directory before
+     */
+    void restoreIfStoreIsEmpty(boolean isInUse) {
+        Content content = content();
+        boolean expectsFile = content == Content.PRESENT || content == Content.MISSING_FILE;
+        boolean isRestored = node.state().isFresh() && (expectsFile || !isInUse) && awaitChoice(content);
+        offers.offer(BackupOffer.SETTLED);
+        if (location != null && !isRestored) {
+            logIgnored(location, content);
+        }
+    }
+
+    /** Returns whether a member has restored a backup meanwhile. */
+    private boolean awaitChoice(Content content) {
+        offers.offer(offerOf(content));
         StartWait wait = new StartWait(settings, node);
         wait.awaitState();
-        if (node.state().isFresh()) {
-            wait.await(node.caughtUp(), "a leader, to learn whether the store needs the backup in " + key(SETTING));
+        boolean isAlone = node.status().membership().replicas().size() == 1;
+        if (!node.state().isFresh() || (isAlone && content == Content.NO_BACKUP)) {
+            return false;
         }
-        if (node.state().isFresh()) {
-            wait.await(repeatUntilRestored(), "the restore of " + path.toAbsolutePath() + " (" + key(SETTING)
-                    + "). That file must be there on this node, or on another member");
-        } else {
-            RaftConfigLog.LOG.backupNotRestored(node.status().nodeName(), path.toString(), node.state().revision());
+        wait.await(node.caughtUp(), () -> "a leader, to learn whether the store needs a backup");
+        if (!node.state().isFresh()) {
+            return false;
+        }
+        wait.await(repeatUntilSettled(node.workers()), () -> awaited);
+        return loaded != null || !node.state().isFresh();
+    }
+
+    private void logIgnored(BackupLocation ignored, Content content) {
+        String name = node.status().nodeName();
+        if (content == Content.EMPTY_DIRECTORY) {
+            RaftConfigLog.LOG.backupDirectoryEmpty(name, ignored.path().toString());
+        } else if (content != Content.NO_BACKUP) {
+            RaftConfigLog.LOG.backupNotRestored(name, ignored.path().toString(), key(ignored.setting()),
+                    node.state().revision());
         }
     }
 
-    private CompletableFuture<Void> repeatUntilRestored() {
-        Executor afterPause = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, node.workers());
-        return CompletableFuture.supplyAsync(this::tryToRestore, afterPause)
-                .thenCompose(isDone -> isDone ? CompletableFuture.completedFuture(null) : repeatUntilRestored());
+    private CompletableFuture<Void> repeatUntilSettled(Executor executor) {
+        return CompletableFuture.supplyAsync(this::attempt, executor)
+                .thenCompose(isSettled -> isSettled ? CompletableFuture.completedFuture(null)
+                        : repeatUntilSettled(
+                                CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, node.workers())));
     }
 
-    /** Returns whether this node has the restored state, which any member may have sent. Blocks. */
-    private boolean tryToRestore() {
+    /** Returns whether the application may start. Blocks. */
+    private boolean attempt() {
         PublishedState state = node.state();
         if (!state.isFresh()) {
             return true;
         } else if (node.status().stopping()) {
-            throw new IllegalStateException("The node has stopped before " + path.toAbsolutePath() + " was restored.");
-        } else if (loaded == null) {
-            loaded = file().map(it -> load(it, state)).orElse(null);
+            throw new IllegalStateException("The node has stopped while it waited for " + awaited + ".");
         }
-        Loaded present = loaded;
-        if (present == null || !send(present)) {
+        Content content = loaded == null ? content() : Content.PRESENT;
+        if (loaded == null && content == Content.PRESENT) {
+            offers.offer(BackupOffer.UNREAD);
+            loaded = load(location(), state);
+        }
+        offers.offer(offerOf(content));
+        try {
+            var known = offers.exchange(timeoutMillis()).toCompletableFuture().join();
+            BackupChoice choice = BackupChoice.of(node.status().membership(), known);
+            return choice.newest().isPresent() ? restoreNewest(choice, content) : mayBeginWithout(choice, content);
+        } catch (CompletionException e) {
+            // Such as after a change of the leader. A part may be sent again.
             return false;
         }
-        Backup backup = present.backup;
-        RaftConfigLog.LOG.backupRestored(node.status().nodeName(), present.file.toString(), backup.revision(),
-                Instant.ofEpochMilli(backup.takenAtMillis()).truncatedTo(ChronoUnit.SECONDS).toString());
-        encryption.broughtBack("the restored backup", node.state());
-        return backup.state().isFresh() || !node.state().isFresh();
     }
 
-    /** Returns whether these parts have completed the restore. */
+    private boolean restoreNewest(BackupChoice choice, Content content) {
+        BackupOffer newest = choice.newest().orElseThrow();
+        Loaded own = loaded;
+        if (content == Content.OTHER_ENTRIES) {
+            return waitFor(location().awaited(content));
+        } else if (!choice.membersWith(BackupOffer.UNREAD).isEmpty()) {
+            return waitForReports(choice);
+        } else if (choice.hasSeveralStores()) {
+            throw StartErrors.wrong("startup.backup", "The start failed, because the members have backups of different stores: "
+                    + choice.describe() + ". Nothing was restored. Remove the backups that you don't want, and start again.");
+        } else if (own == null || !own.offer().equals(newest)) {
+            return waitFor(names(choice.membersWith(newest)) + " to restore the backup of revision " + newest.revision());
+        }
+        awaited = "the restore of " + own.file;
+        if (!send(own)) {
+            return false;
+        }
+        String name = node.status().nodeName();
+        if (choice.hasSeveralRevisions()) {
+            RaftConfigLog.LOG.newestBackupChosen(name, choice.describe());
+        }
+        RaftConfigLog.LOG.backupRestored(name, own.file.toString(), newest.revision(),
+                BackupChoice.time(newest.takenAtMillis()));
+        encryption.broughtBack("the restored backup", node.state());
+        return own.backup.state().isFresh() || !node.state().isFresh();
+    }
+
+    private boolean mayBeginWithout(BackupChoice choice, Content content) {
+        if (content != Content.MISSING_FILE && !choice.membersWith(BackupOffer.SETTLED).isEmpty()) {
+            // That member may have settled by a restore which this node has not applied yet.
+            node.readLinearizable(timeoutMillis()).toCompletableFuture().join();
+            return true;
+        } else if (content != Content.NO_BACKUP) {
+            return waitFor(location().awaited(content));
+        } else if (!choice.membersWith(BackupOffer.UNREAD).isEmpty()) {
+            return waitForReports(choice);
+        }
+        List<NodeId> waiting = choice.membersWith(BackupOffer.MISSING);
+        return waiting.isEmpty()
+                || waitFor("the backup that " + key("startup.backup") + " names on " + names(waiting) + ", which is not there");
+    }
+
+    private boolean waitForReports(BackupChoice choice) {
+        return waitFor(names(choice.membersWith(BackupOffer.UNREAD))
+                + " to report its backup, or that it has none, because a new store gets the newest backup of all members");
+    }
+
+    /** Ends an attempt. */
+    private boolean waitFor(String what) {
+        awaited = what;
+        return false;
+    }
+
+    /** Returns whether these parts have completed the restore. Members with equal backups send them at the same time. */
     private boolean send(Loaded backup) {
         for (RestorePart part : backup.parts) {
-            Outcome outcome;
-            try {
-                outcome = node.propose(part, node.limits().request().toMillis()).toCompletableFuture().join();
-            } catch (CompletionException e) {
-                // Such as after a change of the leader. A part may be sent again.
-                return false;
-            }
+            Outcome outcome = node.propose(part, timeoutMillis()).toCompletableFuture().join();
             if (outcome instanceof Outcome.NotRestored not && not.reason() == Outcome.NotRestored.Reason.MALFORMED) {
-                throw refused(backup.file, "the members can't read it");
+                throw location().refused(backup.file, "the members can't read it");
             } else if (!(outcome instanceof Outcome.PartTaken)) {
                 return outcome instanceof Outcome.Restored;
             }
@@ -123,53 +212,45 @@ final class StartupRestore {
         return false;
     }
 
-    private Loaded load(Path file, PublishedState state) {
+    private Loaded load(BackupLocation from, PublishedState state) {
+        Path file = from.file();
+        Backup backup = from.read(file);
+        Set<String> keys = encryption.missingKeys(backup.state());
+        if (!keys.isEmpty()) {
+            throw from.refused(file, "its secrets need the key " + String.join(", ", keys) + ". Give all members the "
+                    + key("secrets.key") + " of the old store");
+        }
         try {
-            Backup backup = read(file);
-            Set<String> keys = encryption.missingKeys(backup.state());
-            if (!keys.isEmpty()) {
-                throw refused(file, "its secrets need the key " + String.join(", ", keys) + ". Give all members the "
-                        + key("secrets.key") + " of the old store");
-            }
             return new Loaded(file, backup, BackupRestorer.partsOf(backup, it -> RequestFingerprint.sha256(it.toBytes()),
                     node.status(), state, settings.writeLimits().store()));
-        } catch (IOException e) {
-            throw refused(file, "it can't be read (" + e.getClass().getSimpleName() + ")");
-        } catch (MalformedStateException | RejectedWrite | LimitExceeded e) {
-            throw refused(file, String.valueOf(e.getMessage()));
+        } catch (RejectedWrite | LimitExceeded e) {
+            throw from.refused(file, String.valueOf(e.getMessage()));
         }
     }
 
-    /** Checks the beginning first, because another file may not fit into the heap. A pipe can be read only once. */
-    private static Backup read(Path file) throws IOException {
-        if (Files.isRegularFile(file)) {
-            try (InputStream in = Files.newInputStream(file)) {
-                Backup.requireBeginning(in.readNBytes(8));
-            }
-        }
-        return Backup.read(Files.readAllBytes(file));
+    private BackupOffer offerOf(Content content) {
+        Loaded own = loaded;
+        return switch (content) {
+            case NO_BACKUP -> BackupOffer.NONE;
+            case MISSING_FILE, EMPTY_DIRECTORY -> BackupOffer.MISSING;
+            case OTHER_ENTRIES, PRESENT -> own == null ? BackupOffer.UNREAD : own.offer();
+        };
     }
 
-    /** Empty if it is not there yet. */
-    private Optional<Path> file() {
-        List<Path> files = Files.isDirectory(path) ? files() : List.of(path);
-        if (files.size() > 1) {
-            throw refused(path, "it has " + files.size() + " files. Name one of them, or remove the others");
-        }
-        return files.stream().filter(it -> !Files.notExists(it)).findFirst();
+    private Content content() {
+        return location == null ? Content.NO_BACKUP : location.content();
     }
 
-    /** Kubernetes keeps hidden files in the directory of a Secret. */
-    private List<Path> files() {
-        try (Stream<Path> files = Files.list(path)) {
-            return files.filter(Files::isRegularFile).filter(it -> !it.getFileName().toString().startsWith(".")).toList();
-        } catch (IOException e) {
-            throw refused(path, "it can't be read (" + e.getClass().getSimpleName() + ")");
-        }
+    /** Of a member whose content is not {@link Content#NO_BACKUP}. */
+    private BackupLocation location() {
+        return Objects.requireNonNull(location);
     }
 
-    private static RuntimeException refused(Path file, String why) {
-        return StartErrors.wrong(SETTING, "The start failed, because " + file.toAbsolutePath() + " (" + key(SETTING)
-                + ") can't be restored: " + why + ". Nothing was restored, so you can correct that and start again.");
+    private long timeoutMillis() {
+        return node.limits().request().toMillis();
+    }
+
+    private static String names(List<NodeId> members) {
+        return members.stream().map(NodeId::value).collect(Collectors.joining(", "));
     }
 }

@@ -367,12 +367,18 @@ public interface RaftConfigSettings {
         String values();
 
         /**
-         * A backup that a member restores before its application starts, if nothing was ever written to the store. A store with
-         * data ignores it, and so does a follower. If the file is missing, the start waits for it, or for another member that
-         * has it. A directory must have only that file, and an empty one means that there is
-         * no backup.
+         * The backup from which a new store is founded: a file, or a directory with one file. No application starts before it
+         * is restored. If it is not there, the start waits for it, or for another member that has a backup, and fails after
+         * `startup.timeout`. If the members have different backups of one store, the newest is restored. A store with data
+         * ignores this setting, and so does a follower.
          */
         Optional<Path> backup();
+
+        /**
+         * As `startup.backup`, but if the path is missing or is an empty directory, the store may begin empty. It is for
+         * manifests that serve both a first installation and a restore. It is ignored if `startup.backup` is set.
+         */
+        Optional<Path> backupIfPresent();
 
         enum Mode {
             /** The last known values. */

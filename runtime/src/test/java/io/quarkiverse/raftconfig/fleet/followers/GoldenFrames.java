@@ -69,6 +69,9 @@ public final class GoldenFrames {
         golden.put(new FeedFrame.Follow(5, "a:1"), "00 01 01 00000010 0000000000000005 01 00000003 613a31");
         golden.put(new FeedFrame.Follow(5, "a:1", true), "00 02 01 00000011 0000000000000005 01 00000003 613a31 01");
         golden.put(new FeedFrame.Rejected(), "00 01 0e 00000000");
+        golden.put(FeedFrame.BackupOffer.found("a", 7, 8),
+                "00 01 11 00000016 03 00000001 61 0000000000000007 0000000000000008");
+        golden.put(FeedFrame.BackupOffer.SETTLED, "00 01 11 00000015 04 00000000 0000000000000000 0000000000000000");
         golden.put(FeedFrame.Starts.EMPTY, "00 01 0f 00000005 00 00000000");
         InstanceStart start = new InstanceStart(-1, new ApplicationBuild("a", "1"), "n", 7, 8, 2, InstanceStart.Outcome.OPEN);
         String startHex = "ffffffffffffffff 00000001 61 00000001 31 00000001 6e "

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,8 @@ import io.quarkus.runtime.LaunchMode;
 
 /** The members {@code a}, {@code b} and {@code c}, over real sockets and real directories; and who pretends to be one. */
 final class LocalNodes implements AutoCloseable {
+    static final String SECRET = "a secret that only the nodes of this test have";
+
     private static final List<String> MEMBERS = List.of("a", "b", "c");
 
     private final Path parent;
@@ -78,6 +81,32 @@ final class LocalNodes implements AutoCloseable {
         } finally {
             starters.shutdown();
         }
+    }
+
+    /**
+     * Starts these members at once, as in production, and waits until each has started or failed.
+     *
+     * @param others the further settings of each
+     * @return the message of each start that has failed
+     */
+    SortedMap<String, String> startInProduction(Map<String, Map<String, String>> others) {
+        Map<String, CompletableFuture<EmbeddedNode>> starts = new TreeMap<>();
+        others.forEach((name, own) -> {
+            Map<String, String> settings = new HashMap<>(members());
+            settings.put("peer.secret", SECRET);
+            settings.putAll(own);
+            starts.put(name, CompletableFuture.supplyAsync(() -> begin(LaunchMode.NORMAL, name, name, settings),
+                    task -> new Thread(task).start()));
+        });
+        SortedMap<String, String> failures = new TreeMap<>();
+        starts.forEach((name, start) -> {
+            try {
+                nodes.put(name, start.join());
+            } catch (CompletionException e) {
+                failures.put(name, String.valueOf(e.getMessage()));
+            }
+        });
+        return failures;
     }
 
     void start(String name) {

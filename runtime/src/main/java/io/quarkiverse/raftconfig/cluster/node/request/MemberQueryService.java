@@ -153,6 +153,34 @@ public final class MemberQueryService extends NodeComponent {
         return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new)).handle((done, failure) -> received);
     }
 
+    /**
+     * Sends a message to all connected members.
+     *
+     * @param ifUnknown stands for the answer of a member whose {@link MessageReceiver} does not know the message
+     * @return by member, the answers that arrive before the deadline
+     */
+    public CompletionStage<SortedMap<NodeId, Bytes>> sendToEach(Bytes message, Bytes ifUnknown, long deadlineMillis) {
+        PeerRequest question = new PeerRequest.OfFollowers(message);
+        long leftMillis = Math.max(1, deadlineMillis - loop.nowMillis());
+        SortedMap<NodeId, Bytes> answers = new TreeMap<>();
+        List<CompletableFuture<?>> asked = new ArrayList<>();
+        for (NodeId member : transport.connected().keySet()) {
+            if (transport.featureLevel(member) < question.featureLevel()) {
+                answers.put(member, ifUnknown);
+                continue;
+            }
+            asked.add(transport.request(member, question, leftMillis).thenAccept(response -> {
+                if (response instanceof PeerResponse.OfFollowers reply) {
+                    answers.put(member, reply.message());
+                } else if (response instanceof PeerResponse.Failed failed && failed.kind() == RequestFailure.OUTCOME_UNKNOWN) {
+                    // Its receiver has failed. A node that is busy or stopping answers with another kind.
+                    answers.put(member, ifUnknown);
+                }
+            }).toCompletableFuture());
+        }
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new)).handle((done, failure) -> answers);
+    }
+
     private String reason(NodeId node, @Nullable PeerResponse response, @Nullable Throwable failure) {
         List<ReplicaId> lost = MemberStatus.lostMembers(host.core().membership(), transport.connected());
         if (lost.stream().anyMatch(it -> it.node().equals(node))) {

@@ -92,11 +92,7 @@ public final class Manifests {
 
     /** The environment of a pod, without what is optional. */
     static Map<String, String> environment(StatefulSet set, String pod, String secret) {
-        Map<String, String> environment = values(set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv(), pod,
-                secret);
-        // Only a pod has that volume.
-        environment.remove("QUARKUS_RAFT_CONFIG_STARTUP_BACKUP");
-        return environment;
+        return values(set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv(), pod, secret);
     }
 
     private static Map<String, String> values(List<EnvVar> variables, String pod, String secret) {

@@ -263,7 +263,7 @@ class ManifestsTest {
         // The store has its own image and resources, and a longer pause before its stop. Its key and its passwords are in
         // Secrets of their own. It needs no value to start, so it is restored while it runs.
         assertThat(ofShop.stream().map(it -> it.replace("shop", "raft-config"))
-                .filter(it -> !it.matches(".*/(QUARKUS_RAFT_CONFIG_STARTUP_BACKUP|raft-config-restore)/.*"))
+                .filter(it -> !it.matches(".*/(QUARKUS_RAFT_CONFIG_STARTUP_BACKUP_IF_PRESENT|raft-config-restore)/.*"))
                 .filter(it -> !it.matches(".*/(memory|cpu|image|preStop/exec/command/1)=.*"))
                 .filter(it -> !it.matches(".*/QUARKUS_RAFT_CONFIG_(SECRETS_KEY/valueFrom|ADMIN_PASSWORD)/.*")))
                 .hasSizeGreaterThan(150).isSubsetOf(Manifests.fields("store/members.yaml"));

@@ -32,12 +32,14 @@ class StartupRestoreIT {
     private static final String KEY = "QUARKUS_RAFT_CONFIG_SECRETS_KEY";
     private static final String OLD_KEY = Cluster.secret();
 
-    /** The backup has several parts. An empty directory, as of a Secret that does not exist, is no backup. */
+    /** The backup has several parts. The old store begins with an empty directory, as of a Secret that does not exist. */
     @BeforeAll
     static void takeABackup() throws IOException {
         Cluster.delete(DIRECTORY);
         Files.createDirectories(FILES.resolve("..data"));
         try (Replica old = alone("old", FILES)) {
+            old.unset(SETTING);
+            old.set(SETTING + "_IF_PRESENT", FILES.toString());
             old.start();
             old.awaitReady(Cluster.START_TIMEOUT);
             Api.write(old, "seller.currency", "CHF");
