@@ -454,6 +454,11 @@ public interface RaftConfigLog extends BasicLogger {
     void newestBackupChosen(String nodeId, String backups);
 
     @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 1272, value = "Node %s starts with the temporary value of %s. Its end has passed by the clock of this node, but "
+            + "the leader has not ended it. Compare the clocks of the two, and check secrets.problem in the leader's status.")
+    void startsWithEndedValues(String nodeId, String names);
+
+    @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1227, value = "Node %s listens on port %d (quarkus.raft-config.peer.port), but "
             + "quarkus.raft-config.members says %s. Other nodes can't connect to it, unless something forwards that port.")
     void otherPortListed(String nodeId, int port, String listed);

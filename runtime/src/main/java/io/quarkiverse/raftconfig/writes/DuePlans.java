@@ -57,6 +57,7 @@ public final class DuePlans {
 
     /** The {@link PropertyOwners} for which a write is in progress. */
     private final Set<String> busyOwners = new HashSet<>();
+    private boolean holdsBegins;
     private boolean wasEmpty;
     /** The stops of all nodes that this one has noticed, and the revision after the last one. */
     private int stopsKnown;
@@ -91,7 +92,12 @@ public final class DuePlans {
         this.wasEmpty = state.get().revision() == 0;
     }
 
-    /** The state or the leader has changed. */
+    /** While begins are held, only temporary values end. That needs no checks of an application. */
+    public synchronized void holdBegins(boolean holds) {
+        holdsBegins = holds;
+    }
+
+    /** The state or the leader has changed, or this node has noticed a stop. */
     public synchronized void changed() {
         PublishedState now = state.get();
         boolean isFirst = wasEmpty && now.revision() > 0;
@@ -105,13 +111,13 @@ public final class DuePlans {
         Duration next = revisionAfterStop > 0 && !busyOwners.isEmpty() ? null
                 : NextPlanStep.next(now, clocks.get(), waiting(now));
         if (next != null) {
-            checkAfter(revisionAfterStop > 0 ? Duration.ZERO : next);
+            checkAfter(revisionAfterStop > 0 || stopsKnown != stops.getAsInt() ? Duration.ZERO : next);
         }
     }
 
     /**
-     * The stored plans that this node can't make now: it can't decrypt what they need, or is making another one of their
-     * application. Logs once why a value is unreadable.
+     * The stored plans that this node can't make now: it can't decrypt what they need, is making another one of their
+     * application, or holds begins. Logs once why a value is unreadable.
      */
     private Set<String> waiting(PublishedState now) {
         List<Property> unreadable = encryption.unreadableForPlans(now);
@@ -120,6 +126,9 @@ public final class DuePlans {
         logged = reasons;
         Set<String> waiting = new HashSet<>(NextPlanStep.plannedWith(unreadable, now));
         waiting.addAll(NextPlanStep.plannedBy(busyOwners, now));
+        if (holdsBegins) {
+            waiting.addAll(NextPlanStep.begins(now));
+        }
         return waiting;
     }
 

@@ -177,6 +177,12 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
                         state);
     }
 
+    /** The names of the stored plans that are not the end of a temporary value. */
+    public static Set<String> begins(PublishedState state) {
+        return Plans.stored(state).filter(it -> it.change().kind() == PlannedChange.Kind.BEGIN).map(Plan::stored)
+                .collect(Collectors.toSet());
+    }
+
     private static Set<String> together(Stream<PlannedChange> some, PublishedState state) {
         Set<Long> revisions = some.map(PlannedChange::revision).collect(Collectors.toSet());
         return Plans.stored(state).filter(it -> revisions.contains(it.change().revision())).map(Plan::stored)

@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,11 @@ import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Health.Read
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.writes.call.CallingThread;
+import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
+import io.quarkiverse.raftconfig.writes.steps.Writer;
 
 /** The node that runs inside this application, with its threads, data directory and port. Thread-safe. */
 public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
@@ -48,6 +52,8 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private final @Nullable FileCredentials certificates;
     private volatile @Nullable ConfigClient client;
     private volatile @Nullable FollowersPort followersPort;
+    private @Nullable Writer writerWithoutApplication;
+    private volatile @Nullable PlanRunner plans;
     private volatile LastStartOutcome lastStart = LastStartOutcome.in(null);
     private volatile boolean stopping;
     private volatile boolean settled;
@@ -155,6 +161,32 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
         ConfigClient created = new ConfigClient(fleet, validator, thread, settings.mapping().limits().watches(), components);
         client = created;
         return created;
+    }
+
+    /** Checks writes only by the settings. Created at its first use, because most starts don't need it. */
+    synchronized Writer writerWithoutApplication() {
+        if (writerWithoutApplication == null) {
+            CallingThread thread = new QuarkusCallingThread(EmbeddedNode.class.getClassLoader(), status().nodeName(),
+                    new WorkTimeMetrics(), node);
+            writerWithoutApplication = new Writer(new RetryingNodeClient(fleet, thread),
+                    new WriteValidator(settings.writeLimits(), ApplicationChecks.NONE, encryption));
+        }
+        return writerWithoutApplication;
+    }
+
+    /** From now on, a member ends temporary values while it leads. */
+    void endTemporaryValues(Supplier<Writer> writer) {
+        if (node instanceof MemberNode member) {
+            plans = PlanRunner.start(this, member, writer);
+        }
+    }
+
+    /** From now on, a member also begins planned changes. {@code writer} has the checks of the application. */
+    public void letPlansBegin(Supplier<Writer> writer) {
+        PlanRunner runner = plans;
+        if (runner != null) {
+            runner.applicationHasStarted(writer);
+        }
     }
 
     /** Ends requests that would otherwise never end, and that the stop of the application might wait for. */

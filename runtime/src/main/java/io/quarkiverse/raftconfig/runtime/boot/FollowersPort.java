@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.node.FailedStartCleanup;
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.ports.RequestFailedException;
-import io.quarkiverse.raftconfig.cluster.ports.WorkTimeMetrics;
 import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
 import io.quarkiverse.raftconfig.cluster.wire.tls.PeerCredentials;
 import io.quarkiverse.raftconfig.fleet.MemberFleet;
@@ -22,10 +21,6 @@ import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.writes.CheckedFollowersWrites;
-import io.quarkiverse.raftconfig.writes.call.CallingThread;
-import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
-import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
-import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 import io.quarkiverse.raftconfig.writes.steps.Writer;
 import io.quarkus.runtime.configuration.ConfigurationException;
 
@@ -46,17 +41,14 @@ public record FollowersPort(VertxLoop loop, MemberFeed feed, AtomicReference<Wri
      * @throws ConfigurationException if the port can't be opened
      */
     static FollowersPort open(ValidatedSettings settings, NodeId self, MemberFleet fleet, @Nullable PeerCredentials credentials,
-            SecretEncryption encryption) {
+            SecretEncryption encryption, Writer firstWriter) {
         RaftNode node = fleet.node();
         RaftConfigSettings.Followers followers = settings.mapping().followers();
         VertxLoop loop = new VertxLoop(THREAD_NAME, settings.timeLimits());
         try {
             TcpFeedTransport transport = new TcpFeedTransport(loop, settings.feed(),
                     settings.tls().withFollowers(self, credentials), self);
-            CallingThread thread = new QuarkusCallingThread(FollowersPort.class.getClassLoader(), self.value(),
-                    new WorkTimeMetrics(), node);
-            AtomicReference<Writer> writer = new AtomicReference<>(new Writer(new RetryingNodeClient(fleet, thread),
-                    new WriteValidator(settings.writeLimits(), ApplicationChecks.NONE, encryption)));
+            AtomicReference<Writer> writer = new AtomicReference<>(firstWriter);
             MemberFeed feed = new MemberFeed(fleet, loop, transport,
                     new CheckedFollowersWrites(followers.write().orElse(List.of()), writer::get, node::state), followers.max(),
                     SecretTokenAuthority.of(self, settings.tls(), encryption));

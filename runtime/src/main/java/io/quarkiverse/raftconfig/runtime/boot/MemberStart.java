@@ -181,10 +181,11 @@ final class MemberStart {
                     transport::certificatesChanged).begin();
         }
         new StartLog(own, raft).warnOfPeerSettings();
+        node.endTemporaryValues(node::writerWithoutApplication);
         // Before a follower can connect, and take the empty state.
         new StartupRestore(own, fleet, encryption).restoreIfStoreIsEmpty(isInUse());
         if (own.followersPort().isPresent()) {
-            node.servesAt(FollowersPort.open(own, name, fleet, credentials, encryption));
+            node.servesAt(FollowersPort.open(own, name, fleet, credentials, encryption, node.writerWithoutApplication()));
         }
         return node;
     }

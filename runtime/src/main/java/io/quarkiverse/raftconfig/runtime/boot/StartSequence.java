@@ -140,7 +140,7 @@ public final class StartSequence {
         StartLog log = new StartLog(node.settings(), node.node());
         StartWait wait = new StartWait(node.settings(), node.node());
         wait.awaitState();
-        node.applicationBegins(wait.awaitNewerValuesIfNeeded());
+        node.applicationBegins(wait.awaitNewerValuesIfNeeded(node.encryption()));
         log.memberStarted(member.directory());
         return node;
     }
@@ -150,7 +150,7 @@ public final class StartSequence {
         FollowerNode follower = (FollowerNode) node.node();
         StartWait wait = new StartWait(settings, follower);
         wait.awaitStateAndTokenCheck(follower);
-        node.applicationBegins(wait.awaitNewerValuesIfNeeded());
+        node.applicationBegins(wait.awaitNewerValuesIfNeeded(node.encryption()));
         new StartLog(settings, follower).followerStarted(follower.connected().toCompletableFuture(), node::onNotifier);
         return node;
     }

@@ -4,6 +4,7 @@ import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
 
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,8 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Startup.Mode;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
@@ -33,6 +36,8 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
     private static final long REPEAT_MILLIS = 10_000;
     /** How long a start waits for the current values, unless the process itself is slower. */
     private static final long CURRENT_MILLIS = 5_000;
+    /** How many timeouts of a write the leader gets for the end of a temporary value. Other plans may be due before it. */
+    private static final int WRITES_PER_END = 3;
 
     StartWait(ValidatedSettings settings, Node node) {
         this(settings, node, settings.mapping().startup().mode(), settings.mapping().startup().timeout().toMillis());
@@ -80,24 +85,47 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
     }
 
     /** Returns where the outcome of the application's start is to be recorded. */
-    LastStartOutcome awaitNewerValuesIfNeeded() {
+    LastStartOutcome awaitNewerValuesIfNeeded(SecretEncryption encryption) {
         String values = settings.mapping().startup().values();
         LastStartOutcome last = LastStartOutcome.in(settings.isStartRecorded() ? settings.dataDir() : null);
+        EndedValues ended = new EndedValues(node, encryption);
+        boolean usesAll = StartupValues.areAll(values);
+        boolean isCurrent = false;
         if (last.failed()) {
-            awaitCurrentValues("the last start of the application failed");
+            isCurrent = awaitCurrentValues("the last start of the application failed");
         } else if (StartupValues.revision(values) > node.state().revision()) {
-            awaitCurrentValues(key("startup.values") + " is a later revision than it has");
+            isCurrent = awaitCurrentValues(key("startup.values") + " is a later revision than it has");
         } else if (mode == Mode.PREFER_CURRENT) {
-            awaitCurrentValues(key("startup.mode") + " is prefer-current");
+            isCurrent = awaitCurrentValues(key("startup.mode") + " is prefer-current");
+        } else if (usesAll && !ended.names().isEmpty()) {
+            isCurrent = awaitCurrentValues("the end of a temporary value has passed");
+        }
+        if (isCurrent && usesAll) {
+            awaitEnds(ended);
         }
         return last;
+    }
+
+    /** The start goes on if the leader does not end them, because it may be the one that corrects a clock or a key. */
+    private void awaitEnds(EndedValues ended) {
+        long patienceMillis = Math.min(startupTimeoutMillis, WRITES_PER_END * node.limits().request().toMillis());
+        CompletableFuture<Void> done = ended.awaitLeader(patienceMillis);
+        List<String> atFirst = ended.names();
+        awaitOrStop(done, () -> "the leader to end the temporary value of " + PropertyName.shortened(ended.names(), it -> it),
+                Long.MAX_VALUE);
+        List<String> left = ended.names().stream().filter(atFirst::contains).toList();
+        if (!left.isEmpty()) {
+            RaftConfigLog.LOG.startsWithEndedValues(node.status().nodeName(), PropertyName.shortened(left, it -> it));
+        }
     }
 
     /**
      * Waits until the node has every write that was acknowledged before, such as the correction of a value that has prevented
      * the last start. After a few seconds the start goes on in any case, because there may be no majority.
+     *
+     * @return whether the node has them
      */
-    private void awaitCurrentValues(String why) {
+    private boolean awaitCurrentValues(String why) {
         // With little CPU, the first connections may take longer than five seconds, at each start.
         long slowMillis = Math.min(node.limits().currentValuesMillis(ManagementFactory.getRuntimeMXBean().getUptime()),
                 startupTimeoutMillis);
@@ -111,6 +139,7 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
         if (!isCurrent.join()) {
             RaftConfigLog.LOG.startsWithoutCurrentValues(node.status().nodeName(), node.state().revision());
         }
+        return isCurrent.join();
     }
 
     /** @param what describes {@code stage}, for messages; a node without a state reports its own reason instead */

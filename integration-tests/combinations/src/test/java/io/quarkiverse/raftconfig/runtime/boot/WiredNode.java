@@ -66,7 +66,6 @@ import io.quarkiverse.raftconfig.rest.webhooks.WebhookOperations;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookSender;
 import io.quarkiverse.raftconfig.rest.webhooks.WebhookSettings;
 import io.quarkiverse.raftconfig.runtime.ChangeNotifier;
-import io.quarkiverse.raftconfig.runtime.PlannedChangeLifecycle;
 import io.quarkiverse.raftconfig.runtime.RaftConfigHolder;
 import io.quarkiverse.raftconfig.runtime.RaftConfigProducers;
 import io.quarkiverse.raftconfig.runtime.RaftConfigSourceFactory;
@@ -180,7 +179,8 @@ public final class WiredNode {
         start.answerOtherNodes(
                 new InTrials(start.localApplication(() -> checks, this::work, null), schema, checks.values(), config));
         if (node instanceof MemberNode member) {
-            PlannedChangeLifecycle.start(embedded, member, client::writer);
+            embedded.endTemporaryValues(client::writer);
+            embedded.letPlansBegin(client::writer);
             member.answerPeers(question -> api.answer(question).subscribeAsCompletionStage());
         }
     }

@@ -1,0 +1,90 @@
+package io.quarkiverse.raftconfig.runtime.boot;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.cluster.node.MemberNode;
+import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.properties.state.PublishedState;
+import io.quarkiverse.raftconfig.raft.NodeId;
+import io.quarkiverse.raftconfig.raft.Role;
+import io.quarkiverse.raftconfig.writes.DuePlans;
+import io.quarkiverse.raftconfig.writes.steps.Writer;
+
+/**
+ * Runs the {@link DuePlans} of a member. Temporary values end even before its application has started, because starts wait for
+ * that. Other changes begin only afterwards, because the application must check them. Thread-safe.
+ */
+final class PlanRunner implements NodeListener {
+    private static final Duration POLL = Duration.ofMillis(50);
+
+    private final EmbeddedNode node;
+    private final MemberNode member;
+    private final CompletableFuture<Void> caughtUp;
+    private final DuePlans due;
+    private volatile Supplier<Writer> writer;
+    /** Taken from the event about a new leader, because the status changes a moment later. */
+    private volatile @Nullable Boolean isLeader;
+
+    private PlanRunner(EmbeddedNode node, MemberNode member, Supplier<Writer> writer) {
+        this.node = node;
+        this.member = member;
+        this.writer = writer;
+        this.caughtUp = member.caughtUp().toCompletableFuture();
+        // A stop concerns all plans from before it, so it counts only when this node has applied them.
+        this.due = new DuePlans(member::state, this::leads, () -> this.writer.get(), node.encryption(), member.clock()::read,
+                () -> caughtUp.isDone() ? member.stops() : 0,
+                (delay, task) -> node.later(delay, () -> member.workers().execute(task)));
+    }
+
+    /** @param writer needs no application */
+    static PlanRunner start(EmbeddedNode node, MemberNode member, Supplier<Writer> writer) {
+        PlanRunner runner = new PlanRunner(node, member, writer);
+        runner.due.holdBegins(true);
+        member.addListener(runner);
+        runner.checkWhenTimeIsKnown();
+        return runner;
+    }
+
+    /** @param checkingWriter has the checks of the application */
+    void applicationHasStarted(Supplier<Writer> checkingWriter) {
+        writer = checkingWriter;
+        due.holdBegins(false);
+        due.changed();
+    }
+
+    @Override
+    public void stateChanged(PublishedState before, PublishedState after) {
+        due.changed();
+    }
+
+    @Override
+    public void leaderChanged(@Nullable NodeId leader, long term) {
+        isLeader = member.status().identity().nodeId().equals(leader);
+        due.changed();
+        checkWhenTimeIsKnown();
+    }
+
+    /** A new leader learns a moment after its election whether all nodes were stopped. No event reports that. */
+    private void checkWhenTimeIsKnown() {
+        if (!leads()) {
+            return;
+        }
+        NodeEventLoop.unlessStopped(() -> node.later(POLL, () -> {
+            if (caughtUp.isDone() && member.clock().knowsLogTime()) {
+                member.workers().execute(due::changed);
+            } else {
+                checkWhenTimeIsKnown();
+            }
+        }));
+    }
+
+    private boolean leads() {
+        return !node.stopping() && Objects.requireNonNullElseGet(isLeader, () -> member.status().role() == Role.LEADER);
+    }
+}
