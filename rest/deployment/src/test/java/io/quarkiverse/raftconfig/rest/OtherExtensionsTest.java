@@ -22,8 +22,6 @@ public class OtherExtensionsTest implements SharedApplication {
                         Dependency.of("io.quarkus", "quarkus-smallrye-openapi", Version.getVersion())))
                 // For MetricsChapter.
                 .overrideConfigKey("quarkus.raft-config.limits.application-size", "1M")
-                // For OpenApiLeftOutChapter.
-                .overrideConfigKey("quarkus.raft-config.rest.openapi", "false")
                 .overrideConfigKey("greeting", "Hello")
                 // For OneHealthCheckChapter.
                 .overrideRuntimeConfigKey("quarkus.smallrye-health.check.\""

@@ -114,7 +114,7 @@ public interface RaftConfigBuildTimeConfig {
         boolean console();
 
         /** Whether the OpenAPI document of the application, with `quarkus-smallrye-openapi`, describes the HTTP API too. */
-        @WithDefault("true")
+        @WithDefault("false")
         boolean openapi();
 
         /** Where the application logs out a user who opens this path, such as `/logout`. The console then has a link to it. */

@@ -33,7 +33,7 @@ final class HttpApiPage {
 
             The [examples](../how-to/http.md) show how to use this API, and [Problems](problems.md#a-request-fails) what to do about each problem. This page is generated from the
             [OpenAPI document](../../rest/deployment/src/main/resources/io/quarkiverse/raftconfig/rest/deployment/openapi.yaml). Applications
-            with `quarkus-smallrye-openapi` include it in their own document, `/q/openapi`, unless `rest.openapi` is `false`.
+            with `quarkus-smallrye-openapi` include it in their own document, `/q/openapi`, if `quarkus.raft-config.rest.openapi` is `true`.
 
             Paths are relative to `quarkus.raft-config.rest.path`, followed by `/v1`. The examples use:
 

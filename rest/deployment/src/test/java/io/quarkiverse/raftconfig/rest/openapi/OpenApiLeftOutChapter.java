@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import io.quarkiverse.raftconfig.rest.OtherExtensionsTest;
 import io.quarkiverse.raftconfig.testing.Chapter;
 
-/** An application can serve the API, and leave it out of its OpenAPI document. */
+/** By default, the OpenAPI document of an application leaves out the API that it serves. */
 @Tag("applications")
 @Chapter(of = OtherExtensionsTest.class)
 public class OpenApiLeftOutChapter {

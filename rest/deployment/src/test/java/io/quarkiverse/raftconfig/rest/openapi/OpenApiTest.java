@@ -28,7 +28,7 @@ import io.restassured.path.json.JsonPath;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 
-/** The OpenAPI document of an application includes this API at its configured path, next to the application's own. */
+/** On request, the OpenAPI document of an application includes this API at its configured path, next to its own. */
 @Tag("applications")
 class OpenApiTest {
     private static final Set<String> VERBS = Set.of("get", "put", "post", "patch", "delete", "head", "options", "trace");
@@ -40,6 +40,7 @@ class OpenApiTest {
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
             .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-smallrye-openapi", Version.getVersion())))
             .withApplicationRoot(jar -> jar.addClasses(GreetingResource.class, ApiOperations.class, Documented.class))
+            .overrideConfigKey("quarkus.raft-config.rest.openapi", "true")
             .overrideConfigKey("quarkus.http.root-path", ROOT)
             .overrideConfigKey("quarkus.rest.path", "/rest")
             .overrideConfigKey("quarkus.raft-config.rest.path", "/config/")

@@ -22,6 +22,7 @@ class OpenApiWithoutRestTest {
     static final QuarkusUnitTest APPLICATION = new QuarkusUnitTest()
             .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-smallrye-openapi", Version.getVersion())))
             .withApplicationRoot(jar -> jar.addClass(GreetingResource.class))
+            .overrideConfigKey("quarkus.raft-config.rest.openapi", "true")
             .overrideConfigKey("quarkus.raft-config.rest.enabled", "false")
             .overrideConfigKey("greeting", "Hello");
 

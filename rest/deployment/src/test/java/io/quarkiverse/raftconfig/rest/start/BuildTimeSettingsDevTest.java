@@ -35,7 +35,7 @@ class BuildTimeSettingsDevTest {
             Map.entry("live-exclude", SaleResource.class.getName()), Map.entry("open", "quarkus.thread-pool"),
             Map.entry("evaluate-flags", "false"), Map.entry("health.enabled", "false"), Map.entry("rest.path", "/settings"),
             Map.entry("rest.security", "required"), Map.entry("rest.logout", "/logout"), Map.entry("rest.console", "false"),
-            Map.entry("rest.openapi", "false"), Map.entry("rest.enabled", "false"), Map.entry("enabled", "false"));
+            Map.entry("rest.openapi", "true"), Map.entry("rest.enabled", "false"), Map.entry("enabled", "false"));
 
     @RegisterExtension
     static final QuarkusDevModeTest APPLICATION = new QuarkusDevModeTest().withApplicationRoot(
