@@ -23,7 +23,12 @@
         </dependency>
         <dependency>
             <groupId>io.quarkus</groupId>
-            <artifactId>quarkus-rest-jackson</artifactId>
+            <artifactId>quarkus-rest</artifactId>
+        </dependency>
+        <!-- Not quarkus-rest-jackson, which would change how the routes of the service answer. -->
+        <dependency>
+            <groupId>io.quarkus</groupId>
+            <artifactId>quarkus-jackson</artifactId>
         </dependency>
         <!-- Quarkus 4 brings Jackson 3 instead, which has other packages, and still lists this one in its BOM. -->
         <dependency>

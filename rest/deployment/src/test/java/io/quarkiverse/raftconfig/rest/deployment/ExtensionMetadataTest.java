@@ -29,8 +29,8 @@ class ExtensionMetadataTest {
         assertThat(extension.path("metadata").path("config").get(0).asText()).isEqualTo("quarkus.raft-config.");
         assertThat(extension.path("metadata").path("status").asText()).isEqualTo("preview");
         assertThat(extension.path("metadata").path("extension-dependencies").toString())
-                .contains("io.quarkus:quarkus-rest-jackson").contains("io.quarkus:quarkus-hibernate-validator")
-                .doesNotContain("quarkus-smallrye-health");
+                .contains("\"io.quarkus:quarkus-rest\"").contains("io.quarkus:quarkus-hibernate-validator")
+                .doesNotContain("quarkus-smallrye-health", "quarkus-rest-jackson");
         assertThat(extension.path("metadata").path("requires-quarkus-core").asText()).isEqualTo("[3.33,4)");
     }
 

@@ -12,12 +12,14 @@ import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
 
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 import io.quarkiverse.raftconfig.LiveValue;
 import io.smallrye.config.ConfigMapping;
+import io.vertx.core.json.JsonObject;
 
 /** One property, injected in every possible way. */
 @Singleton
@@ -56,8 +58,9 @@ public class WaysResource {
     OfOneRequest request;
 
     @GET
-    public Map<String, String> all() {
-        Map<String, String> all = new TreeMap<>();
+    @Produces("application/json")
+    public String all() {
+        Map<String, Object> all = new TreeMap<>();
         all.put("LiveValue", liveValue.get());
         all.put("LiveValue of a mapping", liveMapping.get().value());
         all.put("Supplier", supplier.get());
@@ -68,7 +71,7 @@ public class WaysResource {
         all.put("field", field);
         all.put("field, optional", optional.orElse("none"));
         all.put("mapping", mapping.value());
-        return all;
+        return new JsonObject(all).encode();
     }
 
     @ConfigMapping(prefix = "ways")
