@@ -25,7 +25,8 @@ spec:
             app.kubernetes.io/name: shop-backup
         spec:
           restartPolicy: Never
-          automountServiceAccountToken: false
+          serviceAccountName: shop-backup
+          automountServiceAccountToken: true
           enableServiceLinks: false
           securityContext:
             runAsNonRoot: true
@@ -34,15 +35,38 @@ spec:
             fsGroup: 1001
             seccompProfile:
               type: RuntimeDefault
-          containers:
-            - name: backup
-              image: docker.io/curlimages/curl:8.15.0
+          initContainers:
+            # The pods serve HTTP without TLS. Kubernetes forwards this port to one of them with TLS, so that neither the login
+            # nor the backup crosses the network in clear text.
+            - name: tunnel
+              image: registry.k8s.io/kubectl:v1.34.3
+              # A sidecar, which ends with the Job.
+              restartPolicy: Always
+              args: [port-forward, service/$(BACKUP_SERVICE), "8080:http"]
               env:
                 # Alone in a variable, so that Kustomize can rename it with the Service: see renaming.yaml.
                 - name: BACKUP_SERVICE
                   value: shop
+              resources:
+                requests:
+                  cpu: 10m
+                  memory: 32Mi
+                limits:
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                readOnlyRootFilesystem: true
+                capabilities:
+                  drop: ["ALL"]
+          containers:
+            - name: backup
+              image: docker.io/curlimages/curl:8.15.0
+              env:
                 - name: BACKUP_URL
-                  value: http://$(BACKUP_SERVICE)/raft-config/v1/backup
+                  value: http://127.0.0.1:8080/raft-config/v1/backup
+                # With "true", the login may go to another host without TLS.
+                - name: BACKUP_INSECURE
+                  value: "false"
                 - name: BACKUP_DIRECTORY
                   value: /backups
                 - name: BACKUP_USER
@@ -76,8 +100,18 @@ spec:
                   umask 077
                   fail() { echo "No backup was stored. $BACKUP_URL returned $1" >&2; exit 1; }
                   is_backup() { [ "$(head -c 8 "$1" | tr -d '\0')" = RAFTCFBK ]; }
+                  require_private() {
+                    case "$1" in https://* | http://127.0.0.1[:/]* | http://localhost[:/]*) return 0 ;; esac
+                    [ "$BACKUP_INSECURE" != true ] || return 0
+                    echo "No backup was stored, because $1 would get the login in clear text." \
+                      "Use https://, or http://127.0.0.1:8080 for the store. If you trust the network, set BACKUP_INSECURE=true." >&2
+                    exit 1
+                  }
+                  export no_proxy="127.0.0.1,localhost,${no_proxy:-$NO_PROXY}"
 
+                  [ -z "$BACKUP_USER$BACKUP_TOKEN" ] || require_private "$BACKUP_URL"
                   if [ -n "$BACKUP_TOKEN_URL" ]; then
+                    require_private "$BACKUP_TOKEN_URL"
                     answer=$(curl -sSf -u "$BACKUP_USER:$BACKUP_PASSWORD" -d grant_type=client_credentials "$BACKUP_TOKEN_URL")
                     BACKUP_TOKEN=$(echo "$answer" | sed -n 's/.*"access_token" *: *"\([^"]*\)".*/\1/p')
                   fi
@@ -90,8 +124,16 @@ spec:
                   # The name is complete only when the file is.
                   file="$BACKUP_DIRECTORY/shop-$(date -u +%Y%m%d-%H%M%S).backup"
                   trap 'rm -f "$file.part"' EXIT
-                  response=$(curl -sSf "$@" -o "$file.part" "$BACKUP_URL" \
-                    -w '%{http_code} %header{content-length}%header{transfer-encoding}')
+                  # 7 is a refused connection: the tunnel may still be starting.
+                  for attempt in $(seq 60); do
+                    code=0
+                    response=$(curl -sSf "$@" -o "$file.part" "$BACKUP_URL" \
+                      -w '%{http_code} %header{content-length}%header{transfer-encoding}') || code=$?
+                    [ $code = 7 ] || break
+                    sleep 1
+                  done
+                  [ $code != 7 ] || echo "No backup was stored. Check the log of the container tunnel." >&2
+                  [ $code = 0 ] || exit $code
                   case "$response" in
                     "200 ") fail "a body without a length, which may be incomplete" ;;
                     "200 "*) is_backup "$file.part" || fail "something else" ;;
@@ -134,3 +176,42 @@ spec:
   resources:
     requests:
       storage: 1Gi
+---
+# What the tunnel needs. A Role can't select pods by a label, so it applies to all pods of the namespace.
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: shop-backup
+  labels:
+    app.kubernetes.io/name: shop-backup
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: shop-backup
+  labels:
+    app.kubernetes.io/name: shop-backup
+rules:
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [get]
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get, list]
+  - apiGroups: [""]
+    resources: [pods/portforward]
+    verbs: [get, create]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: shop-backup
+  labels:
+    app.kubernetes.io/name: shop-backup
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: shop-backup
+subjects:
+  - kind: ServiceAccount
+    name: shop-backup

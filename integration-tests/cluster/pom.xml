@@ -253,6 +253,11 @@
                     <artifactId>kubernetes-model-policy</artifactId>
                     <scope>test</scope>
                 </dependency>
+                <dependency>
+                    <groupId>io.fabric8</groupId>
+                    <artifactId>kubernetes-model-rbac</artifactId>
+                    <scope>test</scope>
+                </dependency>
             </dependencies>
         </profile>
         <profile>

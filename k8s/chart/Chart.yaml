@@ -5,7 +5,7 @@ type: application
 # A release replaces both versions with its own.
 version: 0.2.0-SNAPSHOT
 appVersion: 0.2.0-SNAPSHOT
-kubeVersion: ">=1.27.0-0"
+kubeVersion: ">=1.29.0-0"
 home: https://github.com/quarkiverse/quarkus-raft-config
 keywords: [quarkus, configuration, raft]
 annotations:

@@ -71,6 +71,11 @@ backup:
   keep: 14
   size: 1Gi
   className: ""
+  # The Job reaches a member through "kubectl port-forward", which has TLS. The entry point of this image must be kubectl.
+  tunnelImage: registry.k8s.io/kubectl:v1.34.3
+  # With true, the Job has no tunnel and no Role, and sends its password to the Service without TLS. For a network that is
+  # encrypted in another way, such as a service mesh.
+  insecure: false
 
 # The image of the Jobs for backups and Secrets. It needs sh and curl.
 jobImage: docker.io/curlimages/curl:8.15.0

@@ -275,6 +275,13 @@ spec:
           port: 7431
 ---
 apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: raft-config-backup
+  labels:
+    app.kubernetes.io/name: raft-config-backup
+---
+apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   name: raft-config-backups
@@ -289,6 +296,37 @@ spec:
   resources:
     requests:
       storage: 1Gi
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: raft-config-backup
+  labels:
+    app.kubernetes.io/name: raft-config-backup
+rules:
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [get]
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get, list]
+  - apiGroups: [""]
+    resources: [pods/portforward]
+    verbs: [get, create]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: raft-config-backup
+  labels:
+    app.kubernetes.io/name: raft-config-backup
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: raft-config-backup
+subjects:
+  - kind: ServiceAccount
+    name: raft-config-backup
 ---
 apiVersion: batch/v1
 kind: CronJob
@@ -317,7 +355,28 @@ spec:
             fsGroup: 1001
             seccompProfile:
               type: RuntimeDefault
-          automountServiceAccountToken: false
+          serviceAccountName: raft-config-backup
+          serviceAccount: raft-config-backup
+          automountServiceAccountToken: true
+          initContainers:
+            - name: tunnel
+              image: registry.k8s.io/kubectl:v1.34.3
+              restartPolicy: Always
+              args: [port-forward, service/$(BACKUP_SERVICE), "8080:http"]
+              env:
+                - name: BACKUP_SERVICE
+                  value: raft-config
+              resources:
+                requests:
+                  cpu: 10m
+                  memory: 32Mi
+                limits:
+                  memory: 128Mi
+              securityContext:
+                allowPrivilegeEscalation: false
+                readOnlyRootFilesystem: true
+                capabilities:
+                  drop: ["ALL"]
           containers:
             - name: backup
               image: docker.io/curlimages/curl:8.15.0
@@ -333,10 +392,10 @@ spec:
                 capabilities:
                   drop: ["ALL"]
               env:
-                - name: BACKUP_SERVICE
-                  value: raft-config
                 - name: BACKUP_URL
-                  value: http://$(BACKUP_SERVICE)/raft-config/v1/backup
+                  value: http://127.0.0.1:8080/raft-config/v1/backup
+                - name: BACKUP_INSECURE
+                  value: "false"
                 - name: BACKUP_DIRECTORY
                   value: /backups
                 - name: BACKUP_USER
@@ -370,8 +429,18 @@ spec:
                   umask 077
                   fail() { echo "No backup was stored. $BACKUP_URL returned $1" >&2; exit 1; }
                   is_backup() { [ "$(head -c 8 "$1" | tr -d '\0')" = RAFTCFBK ]; }
+                  require_private() {
+                    case "$1" in https://* | http://127.0.0.1[:/]* | http://localhost[:/]*) return 0 ;; esac
+                    [ "$BACKUP_INSECURE" != true ] || return 0
+                    echo "No backup was stored, because $1 would get the login in clear text." \
+                      "Use https://, or http://127.0.0.1:8080 for the store. If you trust the network, set BACKUP_INSECURE=true." >&2
+                    exit 1
+                  }
+                  export no_proxy="127.0.0.1,localhost,${no_proxy:-$NO_PROXY}"
 
+                  [ -z "$BACKUP_USER$BACKUP_TOKEN" ] || require_private "$BACKUP_URL"
                   if [ -n "$BACKUP_TOKEN_URL" ]; then
+                    require_private "$BACKUP_TOKEN_URL"
                     answer=$(curl -sSf -u "$BACKUP_USER:$BACKUP_PASSWORD" -d grant_type=client_credentials "$BACKUP_TOKEN_URL")
                     BACKUP_TOKEN=$(echo "$answer" | sed -n 's/.*"access_token" *: *"\([^"]*\)".*/\1/p')
                   fi
@@ -383,8 +452,16 @@ spec:
 
                   file="$BACKUP_DIRECTORY/raft-config-$(date -u +%Y%m%d-%H%M%S).backup"
                   trap 'rm -f "$file.part"' EXIT
-                  response=$(curl -sSf "$@" -o "$file.part" "$BACKUP_URL" \
-                    -w '%{http_code} %header{content-length}%header{transfer-encoding}')
+                  # 7 is a refused connection: the tunnel may still be starting.
+                  for attempt in $(seq 60); do
+                    code=0
+                    response=$(curl -sSf "$@" -o "$file.part" "$BACKUP_URL" \
+                      -w '%{http_code} %header{content-length}%header{transfer-encoding}') || code=$?
+                    [ $code = 7 ] || break
+                    sleep 1
+                  done
+                  [ $code != 7 ] || echo "No backup was stored. Check the log of the container tunnel." >&2
+                  [ $code = 0 ] || exit $code
                   case "$response" in
                     "200 ") fail "a body without a length, which may be incomplete" ;;
                     "200 "*) is_backup "$file.part" || fail "something else" ;;

@@ -3,4 +3,4 @@ nameReference:
   - kind: Service
     fieldSpecs:
       - kind: CronJob
-        path: spec/jobTemplate/spec/template/spec/containers/env/value
+        path: spec/jobTemplate/spec/template/spec/initContainers/env/value

@@ -24,9 +24,11 @@ spec:
           port: 8080
       {{- with .httpFrom }}
       from:
+        {{- if $.Values.backup.insecure }}
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: {{ $name }}-backup
+        {{- end }}
         {{- toYaml . | nindent 8 }}
       {{- end }}
     {{- if .istioAmbient }}

@@ -23,15 +23,17 @@ final class BackupJob {
      * Runs the job once.
      *
      * @param url of the backup
-     * @param secret what the job gets from its Kubernetes Secret, by the name of the variable
+     * @param variables what the job gets from its manifest and its Kubernetes Secret, and {@code http_proxy}
      */
-    static Run run(String url, Path directory, Map<String, String> secret) throws IOException {
+    static Run run(String url, Path directory, Map<String, String> variables) throws IOException {
         Container job = Manifests.one(CronJob.class, "shop-backup").getSpec().getJobTemplate().getSpec().getTemplate().getSpec()
                 .getContainers().get(0);
-        assertThat(job.getEnv()).extracting(it -> it.getName()).containsAll(secret.keySet())
+        assertThat(job.getEnv()).extracting(it -> it.getName())
+                .containsAll(variables.keySet().stream().filter(it -> it.startsWith("BACKUP_")).toList())
                 .contains("BACKUP_URL", "BACKUP_DIRECTORY");
         ProcessBuilder builder = new ProcessBuilder(job.getCommand()).redirectErrorStream(true);
-        builder.environment().putAll(secret);
+        builder.environment().keySet().removeIf(it -> it.matches("(?i).*_proxy"));
+        builder.environment().putAll(variables);
         builder.environment().put("BACKUP_URL", url);
         builder.environment().put("BACKUP_DIRECTORY", directory.toString());
         Process process = builder.start();

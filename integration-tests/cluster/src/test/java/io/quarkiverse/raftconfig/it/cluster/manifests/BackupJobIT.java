@@ -16,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the nightly job of {@code k8s/backup.yaml} keeps, and what it deletes. Needs {@code curl}. */
 @Tag("processes")
@@ -139,6 +141,43 @@ class BackupJobIT {
         // when the provider returns a token, then it is sent with the request
         assertThat(run(secret).exitCode()).isZero();
         assertThat(requests).containsExactly("POST /token Basic " + base64("job:secret"), "GET /backup Bearer new");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "BACKUP_USER", "BACKUP_TOKEN" })
+    void sendsCredentialsInClearTextOnlyIfThatIsAllowed(String credential) throws IOException {
+        // given another host, for which the server is the proxy, so that no name is looked up
+        String url = "http://shop.test/backup";
+        Map<String, String> variables = new HashMap<>(Map.of(credential, "canary", "http_proxy", uri("")));
+
+        // then the job sends nothing
+        BackupJob.Run run = BackupJob.run(url, backups, variables);
+        assertThat(run.exitCode()).isNotZero();
+        assertThat(run.output()).contains(url, "BACKUP_INSECURE=true").doesNotContain("canary");
+        assertThat(requests).isEmpty();
+
+        // until it is allowed
+        variables.put("BACKUP_INSECURE", "true");
+        assertThat(BackupJob.run(url, backups, variables).exitCode()).isZero();
+        assertThat(requests).singleElement().asString().startsWith("GET " + url + " B");
+    }
+
+    @Test
+    void sendsTheSecretOfAClientOnlyWithTls() throws IOException {
+        BackupJob.Run run = run(Map.of("BACKUP_USER", "job", "BACKUP_PASSWORD", "secret", "BACKUP_TOKEN_URL",
+                "http://id.test/token", "http_proxy", uri("")));
+
+        assertThat(run.exitCode()).isNotZero();
+        assertThat(run.output()).contains("http://id.test/token", "BACKUP_INSECURE=true");
+        assertThat(requests).isEmpty();
+    }
+
+    @Test
+    void reachesItsTunnelWithoutAProxy() throws IOException {
+        assertThat(run(Map.of("BACKUP_TOKEN", "abc", "http_proxy", uri(""))).exitCode()).isZero();
+
+        // A proxy would get the whole URL.
+        assertThat(requests).containsExactly("GET /backup Bearer abc");
     }
 
     private BackupJob.Run run(Map<String, String> secret) throws IOException {

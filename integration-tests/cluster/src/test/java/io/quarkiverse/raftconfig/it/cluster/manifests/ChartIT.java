@@ -142,6 +142,22 @@ class ChartIT {
     }
 
     @Test
+    void theBackupUsesATunnelUnlessItIsMarkedAsInsecure() throws IOException {
+        String pod = "/spec/jobTemplate/spec/template/spec";
+        // An upgrade with --reuse-values has neither of the two values.
+        JsonNode tunnelled = one(render("backup: {insecure: null, tunnelImage: null}"), "CronJob").at(pod);
+        List<JsonNode> direct = render("{backup: {insecure: true}, secrets: {create: false}}");
+
+        assertThat(tunnelled).isEqualTo(one(render(""), "CronJob").at(pod));
+        assertThat(tunnelled.at("/initContainers/0/args/0").asText()).isEqualTo("port-forward");
+        assertThat(tunnelled.at("/containers/0/env").findValuesAsText("value"))
+                .startsWith("http://127.0.0.1:8080/raft-config/v1/backup", "false");
+        assertThat(one(direct, "CronJob").at(pod + "/containers/0/env").findValuesAsText("value"))
+                .startsWith("http://raft-config/raft-config/v1/backup", "true");
+        assertThat(direct.toString()).doesNotContain("port-forward", "ServiceAccount\"", "\"Role");
+    }
+
+    @Test
     void aStoreWithoutTheSecretForTheKeyCanHaveItInASetting() throws IOException {
         assertThat(variables(render("{secrets: {create: false}, settings: {quarkus.raft-config.secrets.key: '${KEY}'}}"))
                 .path("QUARKUS_RAFT_CONFIG_SECRETS_KEY").at("/valueFrom/secretKeyRef/optional").asBoolean()).isTrue();

@@ -31,10 +31,13 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
 
 /** The manifests of {@code k8s/}, read as strictly as can be. */
@@ -48,6 +51,9 @@ public final class Manifests {
     private static final Map<String, Class<? extends HasMetadata>> KINDS = Map.of(
             "v1 Service", Service.class,
             "v1 PersistentVolumeClaim", PersistentVolumeClaim.class,
+            "v1 ServiceAccount", ServiceAccount.class,
+            "rbac.authorization.k8s.io/v1 Role", Role.class,
+            "rbac.authorization.k8s.io/v1 RoleBinding", RoleBinding.class,
             "batch/v1 CronJob", CronJob.class,
             "apps/v1 StatefulSet", StatefulSet.class,
             "policy/v1 PodDisruptionBudget", PodDisruptionBudget.class,

@@ -45,7 +45,7 @@ class ManifestsTest {
                 "configurations", "labels", "images");
         assertThat(kustomization.path("resources")).extracting(JsonNode::asText).containsExactlyInAnyOrderElementsOf(
                 Manifests.files().stream().filter(file -> !file.matches("(kustomization|renaming).yaml")).toList());
-        assertThat(Manifests.all()).hasSize(7);
+        assertThat(Manifests.all()).hasSize(10);
     }
 
     @Test
