@@ -37,7 +37,7 @@ final class ExportCommand implements Runnable {
     @Nullable
     String format;
 
-    @Option(names = "--standalone", description = "Write a .properties file that replaces the store: the stored values that the running application reads, without profiles, and with the ordinal of the store.")
+    @Option(names = "--standalone", description = "Write a .properties file with which the running application has the same values without the store, or list what would differ. FILE defaults to src/main/resources/META-INF/microprofile-config.properties.")
     boolean isStandalone;
 
     @Mixin
@@ -51,7 +51,8 @@ final class ExportCommand implements Runnable {
 
     @Override
     public void run() {
-        FileArgument target = file == null ? FileArgument.STANDARD : new FileArgument(file);
+        FileArgument target = file != null ? new FileArgument(file)
+                : isStandalone ? new FileArgument(StandaloneFile.inProject()) : FileArgument.STANDARD;
         if (target.isEnv() && format == null) {
             throw CommandFailure.usage("The store can't export a .env file. Choose another name, or add --format properties.");
         }
@@ -81,13 +82,14 @@ final class ExportCommand implements Runnable {
     private void writeStandalone(FileArgument target) {
         boolean isProperties = format == null ? target.mediaType().equals("text/plain") : format.equals("properties");
         if (target.isStandard() || !isProperties) {
-            throw CommandFailure.usage("--standalone writes a .properties file. Add its name, such as stored.properties.");
+            throw CommandFailure.usage(
+                    "--standalone writes a .properties file. Leave out its name, or choose one such as stored.properties.");
         } else if (prefix != null || read.revision != null || read.isLocal) {
             throw CommandFailure
                     .usage("--standalone has all that the application reads now. Leave out --prefix, --revision and --local.");
         }
         StandaloneFile standalone = StandaloneFile.read(context);
-        save(target, standalone.text());
+        standalone.save(target.path());
         context.show(standalone.summary().with("file", target.path().toString()), () -> standalone.report(target.path()));
     }
 

@@ -1,41 +1,41 @@
 package io.quarkiverse.raftconfig.cli;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Properties;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.ExitCode;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
-import io.quarkiverse.raftconfig.cli.report.OwnNames;
 
 /**
- * A file with which an application has the same values without the store. A running instance says which stored properties it
- * reads, and the store writes their lines.
+ * A file with which an application has the same values without the store. A running instance has chosen its properties, and has
+ * tried them.
  *
- * @param lines of the properties, without profiles
- * @param secrets that the application reads, and that the file lacks
- * @param unread the names that are only comments. Below the prefix of a mapping, they would stop the start
+ * @param content as {@code GET /applications/{application}/standalone} returns it
  */
-record StandaloneFile(long revision, List<String> lines, List<String> secrets, List<String> unread) {
+record StandaloneFile(Json content) {
 
-    /** The default ordinal of the store, so that the file wins against the same sources. */
-    private static final String ORDINAL = "config_ordinal=270";
+    /** Quarkus always loads this resource, whatever profile and locations a deployment sets. */
+    private static final Path RESOURCE = Path.of("META-INF", "microprofile-config.properties");
+    private static final String ORDINAL = "config_ordinal=";
 
-    /** A list of this length may be cut off. */
-    private static final int UNREAD_MAX = 100;
+    /** Its place in the project that is in the working directory. */
+    static Path inProject() {
+        Path main = Path.of("src", "main");
+        if (!Files.isDirectory(main)) {
+            throw CommandFailure
+                    .usage("There is no directory " + main + ". Run this in the project of the service, or name a file.");
+        }
+        return main.resolve("resources").resolve(RESOURCE);
+    }
 
     static StandaloneFile read(CommandContext context) {
         String application = context.application != null ? context.application
@@ -43,38 +43,13 @@ record StandaloneFile(long revision, List<String> lines, List<String> secrets, L
                         .embeddingApplication(
                                 "--standalone writes the file of one application. Add its name, as in --app orders.")
                         .text("name");
-        Json running = context.store().send(Request.get("applications").withoutTimeout()).json();
-        Json build = onlyBuild(context, running, application);
-        List<String> readByNone = running.texts("unread");
-        // Otherwise the reader may be another application. An earlier version has no such list.
-        boolean knowsOthers = running.list("applications").size() == 1 && context.application == null && running.has("unread")
-                && readByNone.size() < UNREAD_MAX;
+        Json build = onlyBuild(context, context.store().send(Request.get("applications").withoutTimeout()).json(), application);
         requireNoPlans(context, build);
-        Json effective = context.readPages(
-                Request.get("applications", application, "effective").with("build", build.text("id")).withoutTimeout(),
-                "properties",
-                Integer.MAX_VALUE);
-        long revision = effective.number("revision", 0);
-        Map<String, String> exported = linesByName(context, revision);
-
-        StandaloneFile file = new StandaloneFile(revision, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        winners(effective.list("properties"), build).forEach((plain, property) -> {
-            String line = exported.get(property.text("name"));
-            boolean isReadByOthers = knowsOthers && !readByNone.contains(property.text("name"));
-            if (property.text("effect").equals("unused") && !isReadByOthers) {
-                file.unread.add(plain);
-                if (line != null && !property.has("masked")) {
-                    file.lines.add("# " + OwnNames.withoutProfile(line));
-                }
-            } else if (property.has("masked")) {
-                file.secrets.add(plain);
-            } else if (line == null) {
-                throw new CommandFailure(ExitCode.REJECTED, property.text("name") + " has changed meanwhile. Try again.");
-            } else {
-                file.lines.add(OwnNames.withoutProfile(line));
-            }
-        });
-        return file;
+        Json content = context.store()
+                .send(Request.get("applications", application, "standalone").with("build", build.text("id")).withoutTimeout())
+                .json();
+        requireNoDifferences(content, application);
+        return new StandaloneFile(content);
     }
 
     private static Json onlyBuild(CommandContext context, Json running, String application) {
@@ -95,7 +70,7 @@ record StandaloneFile(long revision, List<String> lines, List<String> secrets, L
     private static void requireNoPlans(CommandContext context, Json build) {
         List<String> planned = context.store().send(Request.get("plans")).json().list("plans").stream()
                 .map(it -> it.text("name"))
-                .filter(name -> !name.startsWith("%") || rank(name, build) < build.list("profiles").size()).toList();
+                .filter(name -> !name.startsWith("%") || isOfProfile(name, build)).toList();
         if (!planned.isEmpty()) {
             throw new CommandFailure(ExitCode.REJECTED,
                     "A file can't have the planned changes of " + String.join(", ", planned) + ".",
@@ -103,65 +78,85 @@ record StandaloneFile(long revision, List<String> lines, List<String> secrets, L
         }
     }
 
-    /** By name without a profile, the stored property that the application gets unless its environment overrides it. */
-    private static SortedMap<String, Json> winners(List<Json> stored, Json build) {
-        SortedMap<String, Json> winners = new TreeMap<>();
-        stored.stream().filter(it -> !it.at("shadowedBy").text("source").equals("raft-config"))
-                .sorted(Comparator.comparingInt(it -> rank(it.text("name"), build)))
-                .forEach(it -> winners.putIfAbsent(OwnNames.withoutProfile(it.text("name")), it));
-        return winners;
+    private static boolean isOfProfile(String name, Json build) {
+        return build.texts("profiles").stream().anyMatch(profile -> name.startsWith("%" + profile + "."));
     }
 
-    /** The position of the name's profile among those of the build, or else their number. The lowest wins. */
-    private static int rank(String name, Json build) {
-        return (int) build.texts("profiles").stream().takeWhile(profile -> !name.startsWith("%" + profile + ".")).count();
+    private static void requireNoDifferences(Json content, String application) {
+        List<String> lines = new ArrayList<>();
+        content.list("differences").forEach(it -> lines.add("! " + it.text("name") + " " + it.text("reason") + "."));
+        if (!lines.isEmpty()) {
+            lines.addFirst("Without the store, " + application + " would not have the same values. No file was written.");
+            throw new CommandFailure(ExitCode.REJECTED, lines.toArray(String[]::new));
+        }
     }
 
-    /** An export has one line for each property, with the escapes that Quarkus expects. */
-    private static Map<String, String> linesByName(CommandContext context, long revision) {
-        byte[] export = context.store().send(Request.get("export").with("format", "properties").with("revision", revision)
-                .header("Accept", "text/plain")).body();
-        Map<String, String> lines = new HashMap<>();
-        new String(export, StandardCharsets.UTF_8).lines().forEach(line -> {
-            Properties one = new Properties();
-            try {
-                one.load(new StringReader(line));
-            } catch (IOException e) {
-                throw new UncheckedIOException("reading from memory", e);
+    void save(Path file) {
+        try {
+            if (file.endsWith(RESOURCE)) {
+                requireNothingToLose(file);
+                Files.createDirectories(file.getParent());
             }
-            one.stringPropertyNames().forEach(name -> lines.put(name, line));
-        });
-        return lines;
+            Files.writeString(file, text());
+        } catch (IOException e) {
+            throw CommandFailure.ofFile("write", file, e);
+        }
     }
 
-    String text() {
-        List<String> all = new ArrayList<>(
-                List.of("# Revision " + revision + " of the store. The ordinal lets these values win "
-                        + "against the other files.", ORDINAL));
-        all.addAll(lines);
-        return String.join("\n", all) + "\n";
+    /** The project may have that resource already, with its own properties or with the export of another deployment. */
+    private void requireNothingToLose(Path file) throws IOException {
+        String profile = "%" + content.text("profile") + ".";
+        List<String> lines = Files.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.of();
+        List<String> properties = lines.stream().filter(it -> !it.isBlank() && !it.startsWith("#")).toList();
+        boolean isEarlierExport = !properties.isEmpty() && properties.getFirst().startsWith(ORDINAL)
+                && properties.stream().skip(1).allMatch(it -> it.startsWith(profile));
+        if (!properties.isEmpty() && !isEarlierExport) {
+            throw new CommandFailure(ExitCode.REJECTED, file + " has other properties, so it was not replaced.",
+                    "Name another file, or move them to application.properties unless that has them already.");
+        }
+    }
+
+    private String text() {
+        List<String> lines = new ArrayList<>(List.of(
+                "# Revision " + revision() + " of the store. The ordinal lets these values win against the other files.",
+                ORDINAL + content.number("ordinal", 0)));
+        content.list("properties").forEach(it -> lines.add(line(it.text("name"), it.text("value"))));
+        return String.join("\n", lines) + "\n";
+    }
+
+    /** In ASCII, so that no editor or build changes a character. */
+    private static String line(String name, String value) {
+        Properties one = new Properties();
+        one.setProperty(name, value);
+        ByteArrayOutputStream dateAndLine = new ByteArrayOutputStream();
+        try {
+            one.store(dateAndLine, null);
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing to memory", e);
+        }
+        return dateAndLine.toString(StandardCharsets.ISO_8859_1).lines().toList().getLast();
+    }
+
+    private long revision() {
+        return content.number("revision", 0);
     }
 
     Json summary() {
-        return Json.EMPTY.with("revision", revision).with("secrets", secrets).with("unread", unread);
-    }
-
-    /** Quarkus takes the key of a map from a variable in lower case, and would then miss the other parts of that entry. */
-    private static String variable(String name) {
-        return name.equals(name.toLowerCase(Locale.ROOT)) ? name.replaceAll("[^a-z0-9]", "_").toUpperCase(Locale.ROOT)
-                : "use a system property or a file, because the name has capitals";
+        Json variables = Json.EMPTY;
+        for (Json secret : content.list("secrets")) {
+            variables = variables.with(secret.text("name"), secret.text("variable"));
+        }
+        return Json.EMPTY.with("revision", revision()).with("secrets", variables.fieldNames()).with("variables", variables);
     }
 
     List<String> report(Path file) {
-        List<String> report = new ArrayList<>(List.of("Saved revision " + revision + " to " + file + "."));
-        if (!secrets.isEmpty()) {
-            report.addAll(List.of("", "Set these secrets again, for instance as environment variables:"));
-            secrets.forEach(it -> report.add("! " + it + ": " + variable(it)));
+        List<String> report = new ArrayList<>(List.of("Saved revision " + revision() + " to " + file + "."));
+        if (!file.endsWith(RESOURCE)) {
+            report.add("Add this file to the quarkus.config.locations that the deployment uses.");
         }
-        if (!unread.isEmpty()) {
-            report.addAll(List.of("",
-                    "Left out or only in a comment, because no read of them is known. Check whether your code needs them:"));
-            unread.forEach(it -> report.add("! " + it));
+        if (!content.list("secrets").isEmpty()) {
+            report.addAll(List.of("", "Set these secrets as environment variables, with \\$ for each $ in a value:"));
+            content.list("secrets").forEach(it -> report.add("! " + it.text("name") + ": " + it.text("variable")));
         }
         return report;
     }

@@ -228,7 +228,7 @@ class ArchitectureTest {
         arrows.put(".rest.properties", properties);
         arrows.put(".rest.imports", and(properties, "rest.properties", "rest.files"));
         arrows.put(".rest.applications",
-                and(properties, "rest.properties", "rest.cluster", "fleet.restarts", "fleet.restarts.host"));
+                and(properties, "rest.properties", "rest.cluster", "fleet.restarts", "fleet.restarts.host", "compat"));
         arrows.put(".rest.webhooks", with(and(properties, "rest.properties", "rest.cluster", "writes.call"),
                 "javax.crypto..", "javax.net.ssl"));
         arrows.put(".rest",

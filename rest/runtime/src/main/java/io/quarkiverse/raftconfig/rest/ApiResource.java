@@ -448,6 +448,13 @@ public class ApiResource {
         return runner.json(callOf(uri, headers, context), call -> applications.effective(call, application));
     }
 
+    @GET
+    @Path("applications/{application}/standalone")
+    @Access(right = Right.READ)
+    public Uni<Response> standaloneOf(String application, UriInfo uri, HttpHeaders headers, RoutingContext context) {
+        return runner.json(callOf(uri, headers, context), call -> applications.standalone(call, application));
+    }
+
     @POST
     @Path("applications/{application}/tokens")
     @Access(right = Right.OWN)

@@ -55,6 +55,8 @@ public final class FeedFrameCodec {
     private static final int WITH_USED_NAMES = 4;
     /** The version of an answer whose deployed values were all packaged with the application. It has no further field. */
     private static final int PACKAGED_ONLY = 8;
+    /** Of an answer with the file that replaces the store. */
+    private static final int WITH_STANDALONE = 9;
     /** The version of the announcement of a member, with its own build and those on all nodes. */
     private static final int WITH_EVERYWHERE = 5;
     /** Of {@code Builds}. */
@@ -317,6 +319,8 @@ public final class FeedFrameCodec {
             return awaited.stale().isEmpty() ? 1 : EXTENDED;
         } else if (response instanceof FeedResponse.Failed failed) {
             return failed.violations().isEmpty() ? 1 : EXTENDED;
+        } else if (response instanceof FeedResponse.Checked checked && checked.standalone() != null) {
+            return WITH_STANDALONE;
         } else if (response instanceof FeedResponse.Checked checked && liveIn(checked) != null) {
             return Objects.requireNonNull(checked.description()).isPackagedOnly() ? PACKAGED_ONLY : WITH_LIVE;
         } else if (response instanceof FeedResponse.Checked checked && !checked.checkResult().replaced().isEmpty()) {
@@ -379,6 +383,9 @@ public final class FeedFrameCodec {
         if (live != null) {
             out.all(live, ByteWriter::string);
         }
+        if (version >= WITH_STANDALONE) {
+            out.optional(checked.standalone(), ApplicationCodec::write);
+        }
     }
 
     private static boolean hasCodes(FeedResponse.Checked checked) {
@@ -424,7 +431,8 @@ public final class FeedFrameCodec {
         if (version >= PACKAGED_ONLY && description != null) {
             description = description.asPackagedOnly();
         }
-        return new FeedResponse.Checked(problems, checkResult, description);
+        return new FeedResponse.Checked(problems, checkResult, description,
+                version >= WITH_STANDALONE ? in.optional(ApplicationCodec::standalone) : null);
     }
 
     private static void write(ByteWriter out, FeedResponse.Failed failed) {

@@ -9,6 +9,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.CheckResult;
 import io.quarkiverse.raftconfig.fleet.checks.model.CombinedCheckResults;
 import io.quarkiverse.raftconfig.fleet.checks.model.SchemaDescription;
 import io.quarkiverse.raftconfig.fleet.checks.model.StaleReader;
+import io.quarkiverse.raftconfig.fleet.checks.model.StandaloneValues;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.raft.Bytes;
 import io.quarkiverse.raftconfig.rejection.CodedViolation;
@@ -45,11 +46,16 @@ public sealed interface FeedResponse {
      *
      * @param problems why it rejects the write; empty if it does not
      * @param description null unless it was asked for its schema
+     * @param standalone null unless it was asked for the file that replaces the store, and has the revision of the request
      */
     record Checked(List<CodedViolation> problems, CheckResult checkResult,
-            @Nullable SchemaDescription description) implements FeedResponse {
+            @Nullable SchemaDescription description, @Nullable StandaloneValues standalone) implements FeedResponse {
         public Checked {
             problems = List.copyOf(problems);
+        }
+
+        public Checked(List<CodedViolation> problems, CheckResult checkResult, @Nullable SchemaDescription description) {
+            this(problems, checkResult, description, null);
         }
 
         public Checked(List<CodedViolation> problems) {

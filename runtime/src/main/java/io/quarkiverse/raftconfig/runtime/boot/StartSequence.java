@@ -265,9 +265,9 @@ public final class StartSequence {
         LocalRestart created = localRestart(workers);
         restart = created;
         return new LocalApplication(build(), node.node(), node.encryption(), configParts().components(),
-                request -> parts.checks().evaluatorOf(request, checks.get()), parts.reports()::condition, trials, created,
-                workers,
-                node::later);
+                request -> parts.checks().evaluatorOf(request, checks.get()),
+                request -> parts.checks().standalone(request, sourceParts().source(), sourceParts().state().get().committed()),
+                parts.reports()::condition, trials, created, workers, node::later);
     }
 
     private LocalRestart localRestart(Executor workers) {

@@ -9,11 +9,15 @@ import java.util.stream.Stream;
 
 import jakarta.validation.Validator;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.StandaloneValues;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.runtime.checks.CheckRequestEvaluator;
 import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
@@ -24,9 +28,11 @@ import io.quarkiverse.raftconfig.runtime.schema.NextStartSimulator;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
+import io.quarkiverse.raftconfig.runtime.schema.StandalonePlanner;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
+import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.quarkiverse.raftconfig.runtime.usage.UsageReporter;
 import io.quarkus.arc.Arc;
 import io.smallrye.config.SmallRyeConfig;
@@ -56,6 +62,23 @@ public record ValueCheckFactory(Fleet fleet, ValidatedSettings settings, SmallRy
                 .stream().sorted().map(it -> it.name().toLowerCase(Locale.ROOT).replace('_', '-')).toList();
         return new CheckRequestEvaluator(checkRequest, checks, usage, profiles, settings.application().isPresent(),
                 settings.mapping().console().otherValues(), live);
+    }
+
+    /**
+     * Null unless {@code state} has the values of the request's revision, because the member writes the file with those.
+     *
+     * @param state that the application sees
+     */
+    @Nullable
+    StandaloneValues standalone(CheckRequest request, RaftConfigSource source, DecryptedState state) {
+        boolean hasLaterValue = state.seen().properties().values().stream()
+                .anyMatch(it -> it.revision() > request.revision() && ParsedName.of(it.name()).isReadWith(profiles));
+        if (state.revision() < request.revision() || hasLaterValue) {
+            return null;
+        }
+        return new StandalonePlanner(usage.schema(), config, source, hypothetical, ArcBeans::extensionValidators).plan(
+                state.seen().hypothetical(),
+                name -> request.secrets().contains(name) || usage.schema().isSecret(name));
     }
 
     /** The first check creates the validator and loads many classes, which can take longer than a member waits. */

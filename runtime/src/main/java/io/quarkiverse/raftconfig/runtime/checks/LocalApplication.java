@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
 import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
 import io.quarkiverse.raftconfig.fleet.checks.model.CheckResult;
+import io.quarkiverse.raftconfig.fleet.checks.model.StandaloneValues;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
@@ -55,6 +56,7 @@ public final class LocalApplication implements QueryableApplication {
     private final SecretEncryption encryption;
     private final LiveComponentRegistry components;
     private final Function<CheckRequest, CheckRequestEvaluator> evaluatorOf;
+    private final Function<CheckRequest, @Nullable StandaloneValues> standaloneOf;
     private final Supplier<BuildInstances> condition;
     private final Trials trials;
     private final LocalRestart restart;
@@ -75,20 +77,21 @@ public final class LocalApplication implements QueryableApplication {
 
     /**
      * @param evaluatorOf may block, and throws while the application starts
+     * @param standaloneOf may block; returns null unless the application has the values of the request's revision
      * @param condition may block
      * @param workers may block
      * @param timer runs a task that does not block after a delay
      */
     public LocalApplication(ApplicationBuild build, Node node, SecretEncryption encryption, LiveComponentRegistry components,
-            Function<CheckRequest, CheckRequestEvaluator> evaluatorOf, Supplier<BuildInstances> condition, Trials trials,
-            LocalRestart restart,
-            Executor workers,
-            BiConsumer<Duration, Runnable> timer) {
+            Function<CheckRequest, CheckRequestEvaluator> evaluatorOf,
+            Function<CheckRequest, @Nullable StandaloneValues> standaloneOf, Supplier<BuildInstances> condition, Trials trials,
+            LocalRestart restart, Executor workers, BiConsumer<Duration, Runnable> timer) {
         this.build = build;
         this.node = node;
         this.encryption = encryption;
         this.components = components;
         this.evaluatorOf = evaluatorOf;
+        this.standaloneOf = standaloneOf;
         this.condition = condition;
         this.trials = trials;
         this.restart = restart;
@@ -134,6 +137,9 @@ public final class LocalApplication implements QueryableApplication {
         if (evaluator.checkRequest().topic() == CheckRequest.Topic.SCHEMA) {
             return CompletableFuture.completedFuture(
                     new FeedResponse.Checked(List.of(), CheckResult.NONE, evaluator.describe(node.state())));
+        } else if (evaluator.checkRequest().topic() == CheckRequest.Topic.STANDALONE) {
+            return CompletableFuture.completedFuture(
+                    new FeedResponse.Checked(List.of(), CheckResult.NONE, null, standaloneOf.apply(evaluator.checkRequest())));
         } else if (evaluator.checkRequest().topic() == CheckRequest.Topic.USAGE) {
             return CompletableFuture.completedFuture(
                     accepted(new CheckResult(isRecent, evaluator.resultsNow(node.state(), components.rejections()))));

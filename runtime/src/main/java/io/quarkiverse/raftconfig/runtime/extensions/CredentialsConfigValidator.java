@@ -27,6 +27,11 @@ public class CredentialsConfigValidator implements ExtensionConfigValidator {
         }).toList();
     }
 
+    @Override
+    public List<Replacement> replacements() {
+        return provider.uses().stream().flatMap(CredentialsUse::replacements).toList();
+    }
+
     /** The provider ignores half a login, so its writer would wrongly believe that it is in use. */
     private static void requireWhole(CredentialsUse use) {
         if (use.hasHalfALogin()) {

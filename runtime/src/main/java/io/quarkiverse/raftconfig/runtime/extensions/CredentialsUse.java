@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator.Replacement;
 import io.quarkiverse.raftconfig.runtime.source.RaftConfigSource;
 import io.smallrye.config.SecretKeys;
 import io.smallrye.config.SmallRyeConfig;
@@ -88,6 +89,20 @@ record CredentialsUse(SmallRyeConfig config, String name, List<String> clients) 
                     clients.isEmpty() ? "them" : clients.get(0) + "username and " + clients.get(0) + "password");
         }
         return ofClients.get(0);
+    }
+
+    /** Without the provider, each client needs the present login in its own settings. */
+    Stream<Replacement> replacements() {
+        boolean isNamed = namedLogin().isPresent();
+        List<String> keeping = clients.stream()
+                .filter(it -> !isNamed && login(it + "username", it + "password").isPresent()).toList();
+        String user = keeping.isEmpty() ? name + ".user" : keeping.getFirst() + "username";
+        String password = keeping.isEmpty() ? name + ".password" : keeping.getFirst() + "password";
+        Stream<Replacement> providers = clients.stream()
+                .flatMap(it -> Stream.of(new Replacement(it + SETTING, null), new Replacement(it + SETTING + "-name", null)));
+        Stream<Replacement> logins = clients.stream().filter(it -> !keeping.contains(it))
+                .flatMap(it -> Stream.of(new Replacement(it + "username", user), new Replacement(it + "password", password)));
+        return Stream.concat(providers, logins).filter(it -> !it.name().equals(it.valueOf()));
     }
 
     private Optional<Map<String, String>> login(String userName, String passwordName) {

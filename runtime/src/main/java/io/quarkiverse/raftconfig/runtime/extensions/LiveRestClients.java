@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.runtime.extensions;
 
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -70,8 +71,7 @@ public class LiveRestClients implements ExtensionConfigValidator {
             return;
         }
         prefixesOfHeaders(type).forEach(environment.values()::dependOnNamesBelow);
-        // Quarkus gives the defaults only to a client without headers of its own. A stored one must not take them away.
-        Map<String, String> headers = environment.source().without(() -> headers(own(type))).isEmpty() ? headers(ALL)
+        Map<String, String> headers = getsDefaultHeaders(type, environment) ? headers(ALL)
                 : new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         headers.putAll(headers(own(type)));
         Settings now = new Settings(address(type), millis(type, CONNECT), millis(type, READ), headers);
@@ -93,14 +93,52 @@ public class LiveRestClients implements ExtensionConfigValidator {
                 .readTimeout(now.readMillis, TimeUnit.MILLISECONDS).property(HEADERS, headers);
     }
 
+    /** Quarkus gives the defaults only to a client without headers of its own. A stored one must not take them away. */
+    private static boolean getsDefaultHeaders(Class<?> type, ReloadEnvironment environment) {
+        return environment.source().without(() -> headers(own(type))).isEmpty();
+    }
+
+    @Override
+    public List<Replacement> replacements() {
+        List<Replacement> replacements = new ArrayList<>(headersInOtherCase(ALL));
+        ReloadEnvironment environment = ConfigScopeContext.ofApplication().environment();
+        liveClients().forEach(type -> {
+            if (hasUrlInFront(type) && config().getOptionalValue(own(type) + "uri", String.class).isPresent()) {
+                replacements.add(new Replacement(own(type) + "uri", null));
+            }
+            replacements.addAll(headersInOtherCase(own(type)));
+            Map<String, String> ofClient = namesOfHeaders(own(type));
+            if (!ofClient.isEmpty() && environment != null && getsDefaultHeaders(type, environment)) {
+                namesOfHeaders(ALL).forEach((header, name) -> {
+                    if (!ofClient.containsKey(header)) {
+                        replacements.add(new Replacement(own(type) + name.substring(ALL.length()), name));
+                    }
+                });
+            }
+        });
+        return replacements;
+    }
+
+    /** Quarkus does not choose between two headers whose names differ only in case, so both get the value that wins now. */
+    private static List<Replacement> headersInOtherCase(String prefix) {
+        Map<String, String> winners = namesOfHeaders(prefix);
+        return config().getMapKeys(prefix + "headers").entrySet().stream()
+                .map(it -> new Replacement(it.getValue(), winners.getOrDefault(it.getKey(), it.getValue())))
+                .filter(it -> !it.name().equals(it.valueOf())).toList();
+    }
+
+    private static Stream<Class<?>> liveClients() {
+        return Arc.container().beanManager().getBeans(Object.class, RestClient.LITERAL).stream()
+                .flatMap(LiveRestClients::interfaces);
+    }
+
     @Override
     public List<Step> steps() {
-        return Arc.container().beanManager().getBeans(Object.class, RestClient.LITERAL).stream()
-                .flatMap(LiveRestClients::interfaces).flatMap(type -> Stream.of(
-                        step(type, ADDRESS, () -> checkAddress(type)),
-                        step(type, "headers without line breaks", () -> checkHeaders(type)),
-                        step(type, TIMEOUT, () -> checkMillis(type, CONNECT)),
-                        step(type, TIMEOUT, () -> checkMillis(type, READ))))
+        return liveClients().flatMap(type -> Stream.of(
+                step(type, ADDRESS, () -> checkAddress(type)),
+                step(type, "headers without line breaks", () -> checkHeaders(type)),
+                step(type, TIMEOUT, () -> checkMillis(type, CONNECT)),
+                step(type, TIMEOUT, () -> checkMillis(type, READ))))
                 .toList();
     }
 
@@ -164,13 +202,21 @@ public class LiveRestClients implements ExtensionConfigValidator {
     }
 
     private static Map<String, String> headers(String prefix) {
-        // HTTP ignores the case of these names. Of two, that of the source with the higher ordinal is put last.
         Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        namesOfHeaders(prefix).forEach(
+                (header, name) -> config().getOptionalValue(name, String.class).ifPresent(it -> headers.put(header, it)));
+        return headers;
+    }
+
+    /** By header, the property that has its value. */
+    private static Map<String, String> namesOfHeaders(String prefix) {
+        // HTTP ignores the case of these names. Of two, that of the source with the higher ordinal is put last.
+        Map<String, String> names = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         config().getMapKeys(prefix + "headers").entrySet().stream()
                 .sorted(Comparator.comparingInt(it -> config().getConfigValue(it.getValue()).getSourceOrdinal()))
-                .forEach(it -> config().getOptionalValue(it.getValue(), String.class)
-                        .ifPresent(value -> headers.put(it.getKey(), value)));
-        return headers;
+                .filter(it -> config().getOptionalValue(it.getValue(), String.class).isPresent())
+                .forEach(it -> names.put(it.getKey(), it.getValue()));
+        return names;
     }
 
     private static void checkHeaders(Class<?> type) {

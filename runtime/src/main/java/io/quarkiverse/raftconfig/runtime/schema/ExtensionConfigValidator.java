@@ -5,6 +5,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Repeats the validation that another extension does at its start, besides building its mappings. An implementation calls the
  * code of that extension, so that {@link NextStartSimulator} gets the real result. Beans of this type are found at the first
@@ -25,6 +27,18 @@ public interface ExtensionConfigValidator {
     /** Its rules for single values, which it parses after its mappings are built. */
     default List<ValueRule> values() {
         return List.of();
+    }
+
+    /**
+     * The settings with which that extension alone would do what it does now, where we give it other values than it would read.
+     * They go into the file with which the application leaves the store.
+     */
+    default List<Replacement> replacements() {
+        return List.of();
+    }
+
+    /** @param valueOf the property whose value the setting {@code name} must have; null if it must have none */
+    record Replacement(String name, @Nullable String valueOf) {
     }
 
     /**

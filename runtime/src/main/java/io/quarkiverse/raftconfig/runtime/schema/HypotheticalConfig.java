@@ -100,6 +100,11 @@ public final class HypotheticalConfig {
         });
     }
 
+    /** The names that the application has asked for since its start. */
+    Set<String> lookedUp() {
+        return listing.names();
+    }
+
     /** In the state that is shown. */
     public ConfigValue value(String name) {
         return config.getConfigValue(name);

@@ -18,8 +18,8 @@ import io.smallrye.config.ConfigValue;
  * Lets this extension list the names of the configuration while another config source can't list its own: it takes the names
  * that the other sources had last. Otherwise lists, maps and live values would miss a write with a new name.
  * <p>
- * It is next to the sources, so that profiles and former names apply to the result. The {@link OwnProperties} need that place
- * too. They have no interceptor of their own, because it would slow the reads of applications without a name.
+ * It is next to the sources, so that profiles and former names apply to the result. The {@link OwnProperties} and a
+ * {@link StoreReplacement} need that place too. They have no interceptors of their own, because these would slow all reads.
  */
 @Priority(0)
 public final class NameListingInterceptor implements ConfigSourceInterceptor {
@@ -39,6 +39,10 @@ public final class NameListingInterceptor implements ConfigSourceInterceptor {
         if (replicated == null) {
             return context.proceed(name);
         }
+        StoreReplacement replacement = StoreReplacement.ofThisThread();
+        if (replacement != null) {
+            return replacement.value(name, context.proceed(name));
+        }
         OwnProperties own = replicated.own();
         return own == null ? context.proceed(name) : own.value(context, name, replicated);
     }
@@ -48,6 +52,10 @@ public final class NameListingInterceptor implements ConfigSourceInterceptor {
         RaftConfigSource replicated = source;
         if (replicated == null) {
             return context.iterateNames();
+        }
+        StoreReplacement replacement = StoreReplacement.ofThisThread();
+        if (replacement != null) {
+            return replacement.names(context.iterateNames());
         }
         OwnProperties own = replicated.own();
         return own == null ? all(context, replicated) : own.names(all(context, replicated), replicated);

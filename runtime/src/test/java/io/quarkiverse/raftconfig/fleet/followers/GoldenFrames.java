@@ -26,6 +26,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.PropertyUsage;
 import io.quarkiverse.raftconfig.fleet.checks.model.ReplacedValue;
 import io.quarkiverse.raftconfig.fleet.checks.model.SchemaDescription;
 import io.quarkiverse.raftconfig.fleet.checks.model.StaleReader;
+import io.quarkiverse.raftconfig.fleet.checks.model.StandaloneValues;
 import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
 import io.quarkiverse.raftconfig.fleet.checks.model.UsedNames;
 import io.quarkiverse.raftconfig.fleet.restarts.Departure;
@@ -341,6 +342,12 @@ public final class GoldenFrames {
                 "00 03 08 0000003d 0000000000000008 05 00000000 "
                         + "01 00000001 00000001 78 02 00000000 00000000 00 00 00 00 00 00 00000000 00 "
                         + "00000001 00000001 78 00000001 00000001 79");
+        golden.put(new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(), CheckResult.NONE, null,
+                new StandaloneValues("p", 270, new TreeMap<>(Map.of("x", "x")), new TreeMap<>(Map.of("x", "X")),
+                        new TreeMap<>(), new TreeMap<>(Map.of("y", "no"))))),
+                "00 09 08 00000054 0000000000000008 05 00000000 00 00000000 00 00000000 00000000 01 00000001 70 0000010e "
+                        + "00000001 00000001 78 00000001 78 00000001 00000001 78 00000001 58 00000000 "
+                        + "00000001 00000001 79 00000002 6e6f");
         golden.put(FeedFrame.Census.of(build, BuildInstances.of(1, 7).withWarnings(List.of("w"))),
                 "00 03 0d 00000044 00000001 00000001 61 00000002 6263 0000000000000001 0000000000000007 "
                         + "0000000000000000 00000000 00000000 00000000 00000000 00000000 00000001 00000001 77");

@@ -74,6 +74,7 @@ class SecuredApiTest {
             POST /restarts                    {}                                                 401 403 403 403 200 200
             GET /applications/{application}/schema  -                                            401 403 404 403 404 404
             GET /applications/{application}/effective  -                                         401 403 404 403 404 404
+            GET /applications/{application}/standalone  -                                        401 403 404 403 404 404
             GET /applications/{application}/tokens  -                                            401 403 403 403 403 200
             POST /applications/{application}/tokens  {}                                          401 403 403 403 403 409
             DELETE /applications/{application}/tokens/{id}  -                                    401 403 403 403 403 404

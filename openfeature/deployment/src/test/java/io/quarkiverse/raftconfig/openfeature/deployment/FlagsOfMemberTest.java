@@ -318,6 +318,15 @@ class FlagsOfMemberTest {
         }
     }
 
+    @Test
+    void aStoredFlagKeepsTheServiceFromLeavingTheStore() {
+        assertThat(put("flags.leaving", "true").statusCode()).isEqualTo(201);
+
+        Response file = by("ann").get(API + "applications/shop/standalone");
+
+        assertThat(file.<List<String>> path("differences.name")).contains("flags.leaving").doesNotContain("flags.unresolved");
+    }
+
     private static Response importFlags(byte[] file, String type) {
         return by("ann").header("If-Match", "*").contentType(type).body(file)
                 .post(API + "import?format=flagd&application=shop&await=applied");

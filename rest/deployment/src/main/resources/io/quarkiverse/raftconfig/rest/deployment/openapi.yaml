@@ -1699,6 +1699,40 @@ paths:
         - lang: Shell
           source: curl "$API/applications/shop/effective"
 
+  /applications/{application}/standalone:
+    get:
+      tags: ["Raft Config: properties"]
+      operationId: raftConfigStandaloneOfApplication
+      summary: Get the properties with which an application leaves the store
+      description: >-
+        One of its instances tries these properties in place of the store, and reports what would differ. A secret is a reference to an
+        environment variable. `raft-config export --standalone` writes them into a file. It needs the right to read the own properties of the
+        application, and all shared ones that the application gets.
+      parameters:
+        - $ref: '#/components/parameters/RaftConfigRunningApplication'
+        - $ref: '#/components/parameters/RaftConfigBuild'
+      responses:
+        '200':
+          description: The properties. They replace the store only if there are no `differences`.
+          headers:
+            Raft-Config-Revision: {$ref: '#/components/headers/RaftConfigRevision'}
+            Raft-Config-Node: {$ref: '#/components/headers/RaftConfigNode'}
+            Raft-Config-Leader: {$ref: '#/components/headers/RaftConfigLeader'}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/RaftConfigStandalone'}}
+        '400': {$ref: '#/components/responses/RaftConfigInvalidRequest'}
+        '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
+        '403': {$ref: '#/components/responses/RaftConfigForbidden'}
+        '404': {$ref: '#/components/responses/RaftConfigNotFound'}
+        '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
+        '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
+        '500': {$ref: '#/components/responses/RaftConfigInternalError'}
+        '503': {$ref: '#/components/responses/RaftConfigNoLeader'}
+      x-codeSamples:
+        - lang: Shell
+          source: curl "$API/applications/shop/standalone"
+
   /applications/{application}/tokens:
     post:
       tags: ["Raft Config: tokens"]
@@ -3338,6 +3372,38 @@ components:
           required: [effective]
           properties:
             effective: {type: boolean, description: Whether the instance gets this value for the name. `false` if there is a `rejectedBy`.}
+    RaftConfigStandalone:
+      type: object
+      required: [build, revision, profile, ordinal, properties, secrets, differences]
+      properties:
+        build: {type: string, description: The `id` of the build that has answered.}
+        revision: {type: integer, format: int64}
+        profile: {type: string, description: The strongest profile of the application. All `properties` have it.}
+        ordinal: {type: integer, description: The `config_ordinal` that the file must have.}
+        properties:
+          type: array
+          items:
+            type: object
+            required: [name, value]
+            properties:
+              name: {type: string}
+              value: {type: string, description: 'As Quarkus reads it: it may be an expression, and other dollars are escaped.'}
+        secrets:
+          type: array
+          items:
+            type: object
+            required: [name, variable]
+            properties:
+              name: {type: string}
+              variable: {type: string, description: The environment variable to which the property refers.}
+        differences:
+          type: array
+          items:
+            type: object
+            required: [name, reason]
+            properties:
+              name: {type: string}
+              reason: {type: string, description: 'What would differ, and what to do about it.'}
     RaftConfigFollowersAwaited:
       type: object
       description: With `await=applied`, the nodes that follow the reachable members, if there are any.

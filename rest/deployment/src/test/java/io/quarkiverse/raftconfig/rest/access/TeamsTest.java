@@ -80,6 +80,7 @@ class TeamsTest {
             GET spring/app/{application}          -                                             403 403 403  200 200 403  200 200 403  200 200 403
             GET applications/{application}/schema  -                                            404 403 403  404 403 403  404 403 403  404 403 403
             GET applications/{application}/effective  -                                         404 403 403  404 403 403  404 403 403  404 403 403
+            GET applications/{application}/standalone  -                                        404 403 403  404 403 403  404 403 403  404 403 403
             GET applications/{application}/tokens  -                                            403 403 403  403 403 403  403 403 403  200 403 403
             POST applications/{application}/tokens  {}                                          403 403 403  403 403 403  403 403 403  201 403 403
             DELETE applications/{application}/tokens/0123456789abcdef  -                        403 403 403  403 403 403  403 403 403  404 403 403

@@ -181,6 +181,7 @@ class NamedApplicationTest {
         by("other").get(API + "applications").then().body("applications", empty());
         by("other").get(API + "applications/orders/schema").then().statusCode(403);
         by("other").get(API + "applications/orders/effective").then().statusCode(403);
+        by("other").get(API + "applications/orders/standalone").then().statusCode(403);
         by("other").get(API + "applications/billing/schema").then().statusCode(404);
         by("team").get(API + "applications/orders/schema").then().body("declarations",
                 equalTo(by("ann").get(API + "schema").path("declarations")));

@@ -16,6 +16,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
 import io.quarkiverse.raftconfig.fleet.checks.model.CheckResult;
 import io.quarkiverse.raftconfig.fleet.checks.model.PropertyCheckResult;
 import io.quarkiverse.raftconfig.fleet.checks.model.SchemaDescription;
+import io.quarkiverse.raftconfig.fleet.checks.model.StandaloneValues;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -123,6 +124,28 @@ public record ApplicationReads(Fleet fleet, NameRules names) {
             }
         }
         return view;
+    }
+
+    /** The instance chooses the names and tries the file. The values are those of this member. */
+    public Uni<ResponseBuilder> standalone(ApiCall call, String application) {
+        ApplicationBuild build = build(call, application);
+        Caller caller = Caller.of(call);
+        return RequestWorkers
+                .outcomeOf(fleet.node(), () -> fleet.node().readLinearizable(fleet.node().limits().request().toMillis()))
+                .emitOn(call.memory().workers()).flatMap(state -> {
+                    StandaloneView view = new StandaloneView(build, state.visible(), names);
+                    return ask(build, view.request()).emitOn(call.memory().workers()).map(response -> {
+                        StandaloneValues file = response.standalone();
+                        if (file == null || !view.hasValuesOf(file)) {
+                            throw Problem.conflict("The application " + RequestChecks.printable(application)
+                                    + " does not have the values of revision " + state.revision() + ". Stop changing values, "
+                                    + "remove startup.values, and try again. If it has an earlier version of the extension, "
+                                    + "upgrade that");
+                        }
+                        file.stored().values().forEach(caller::requireRead);
+                        return Responses.ok(view.of(file));
+                    });
+                });
     }
 
     /** Call this after the other parameters were read. */

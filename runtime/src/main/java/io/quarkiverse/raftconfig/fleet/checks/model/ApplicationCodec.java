@@ -25,7 +25,7 @@ public final class ApplicationCodec {
     /** By their codes. */
     private static final List<CheckRequest.Topic> TOPICS = List.of(CheckRequest.Topic.SCHEMA, CheckRequest.Topic.USAGE,
             CheckRequest.Topic.TYPES,
-            CheckRequest.Topic.NEXT_START, CheckRequest.Topic.NEW_VALUES);
+            CheckRequest.Topic.NEXT_START, CheckRequest.Topic.NEW_VALUES, CheckRequest.Topic.STANDALONE);
     private static final List<ChangeEffect> EFFECTS = List.of(ChangeEffect.LIVE, ChangeEffect.RESTART, ChangeEffect.UNUSED);
     private static final List<InstanceStart.Outcome> OUTCOMES = List.of(InstanceStart.Outcome.OPEN, InstanceStart.Outcome.LOST,
             InstanceStart.Outcome.STOPPED, InstanceStart.Outcome.FAILED, InstanceStart.Outcome.EXITED,
@@ -159,6 +159,18 @@ public final class ApplicationCodec {
         List<SchemaDescription.Declared> declarations = new ArrayList<>();
         description.declarations().forEach(it -> declarations.add(it.with(ReasonCodec.readArguments(in))));
         return new SchemaDescription(declarations, description.mappings(), description.deployed());
+    }
+
+    public static void write(ByteWriter out, StandaloneValues values) {
+        out.string(values.profile()).i32(values.ordinal());
+        List.of(values.stored(), values.variables(), values.settings(), values.differences())
+                .forEach(it -> writeMap(out, it, ByteWriter::string, ByteWriter::string));
+    }
+
+    public static StandaloneValues standalone(ByteReader in) {
+        return new StandaloneValues(in.string(), in.i32(), map(in, ByteReader::string, ByteReader::string),
+                map(in, ByteReader::string, ByteReader::string), map(in, ByteReader::string, ByteReader::string),
+                map(in, ApplicationCodec::text, ApplicationCodec::text));
     }
 
     public static void write(ByteWriter out, OutdatedInstances outdated) {

@@ -43,6 +43,8 @@ public record CheckRequest(Topic topic, long revision, List<Change> changes, Lis
     public enum Topic {
         /** What does the application declare? */
         SCHEMA,
+        /** With which file would it have the same values without the store? The member names the {@code secrets}. */
+        STANDALONE,
         /** How does it use these names, and which deployed values would the changes replace? It rejects no value. */
         USAGE,
         /** Do the values have the declared types? That is all that a write needs to go back. */
@@ -107,6 +109,11 @@ public record CheckRequest(Topic topic, long revision, List<Change> changes, Lis
 
     public static CheckRequest ofUsage(long revision, Stream<String> names) {
         return of(Topic.USAGE, revision, names.distinct().map(name -> new Change(name, null, Expectation.none())).toList());
+    }
+
+    /** @param secrets the stored names whose values must not be in the file */
+    public static CheckRequest ofStandalone(long revision, SortedSet<String> secrets) {
+        return new CheckRequest(Topic.STANDALONE, revision, List.of(), List.of(), secrets, false, 0);
     }
 
     /** The request of an earlier version, which has only {@link #values}. */

@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildConstraints;
 import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest;
+import io.quarkiverse.raftconfig.fleet.checks.model.StandaloneValues;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
@@ -186,7 +187,9 @@ final class ApplicationFilter {
 
     private boolean isOwn(FeedResponse response) {
         if (response instanceof FeedResponse.Checked checked) {
-            return checked.checkResult().propertyResults().keySet().stream().allMatch(scope::covers);
+            StandaloneValues file = checked.standalone();
+            return checked.checkResult().propertyResults().keySet().stream().allMatch(scope::covers)
+                    && (file == null || file.stored().values().stream().allMatch(scope::covers));
         } else if (response instanceof FeedResponse.Present present) {
             return present.instances().stream().allMatch(it -> isOwn(it.build()));
         }

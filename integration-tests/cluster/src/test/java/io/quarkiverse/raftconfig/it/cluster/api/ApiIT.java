@@ -99,6 +99,7 @@ class ApiIT {
         is(200, client.ask().get("/applications"));
         is(200, client.ask().get("/applications/shop/schema"));
         is(200, client.ask().get("/applications/shop/effective"));
+        is(200, client.ask().get("/applications/shop/standalone"));
         is(200, client.send(Map.of()).queryParam("application", "shop").post("/restarts"));
         String tokens = "/applications/orders/tokens";
         String id = is(201, client.send(Map.of("profiles", List.of("prod", "eu"), "comment", "why")).post(tokens)).path("id");

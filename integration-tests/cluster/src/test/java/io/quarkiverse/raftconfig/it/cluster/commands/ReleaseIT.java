@@ -193,32 +193,39 @@ class ReleaseIT {
     }
 
     @Test
-    void aStandaloneFileHasWhatTheApplicationReads() {
-        // given values for two profiles, one that is not read, one that an instance overrides, and a temporary one
+    void aStandaloneFileHasWhatTheApplicationCanRead() throws IOException {
+        // given values for two profiles, one that no mapping has, one that an instance overrides, and a temporary one
+        String export = "export stored.properties --standalone";
         run("set shop.banner Plain --and '%prod.shop.banner=5 $$ off' --and %dev.shop.gift-wrap=true --and seller.name=New");
         run("set catalog.vat-rate 19 --accept unknown");
-        // and one that only another replica has looked up
-        run("set shop.report-to ops --await");
-        LAST.get("/shop/config/report-to");
-        soon().until(() -> run("status"), it -> it.contains("no running build reads: catalog.vat-rate\n"));
         run("set shop.discount-percent 50 --for 1h");
-        assertThat(run("export stored.properties --standalone", 1)).contains("planned changes of shop.discount-percent");
+        assertThat(run(export, 1)).contains("planned changes of shop.discount-percent");
         assertThat(HOME.resolve("stored.properties")).doesNotExist();
         run("cancel shop.discount-percent");
 
-        String printed = soon().until(() -> SHELL.run("raft-config export stored.properties --standalone"),
-                it -> !it.output().contains("Finish the release")).success();
+        String printed = soon().until(() -> SHELL.run("raft-config " + export), it -> !it.output().contains("Finish the release"))
+                .success();
 
-        assertThat(printed).contains("Left out", "! catalog.vat-rate");
+        assertThat(printed).contains("quarkus.config.locations");
         assertThat(HOME.resolve("stored.properties")).content().endsWith("""
                 config_ordinal=270
-                # catalog.vat-rate=19
-                seller.name=New
-                shop.banner=5 \\\\$\\\\$ off
-                shop.discount-percent=50
-                shop.report-to=ops
+                %prod.catalog.vat-rate=19
+                %prod.seller.name=New
+                %prod.shop.banner=5 \\\\$\\\\$ off
+                %prod.shop.discount-percent=50
+                %prod.smallrye.config.mapping.validate-unknown=false
                 """);
         assertThat(run("export stored.yaml --standalone", 2)).contains(".properties");
+
+        // and in a project, it replaces an earlier export, but no properties of the project
+        Path resource = HOME.resolve("src/main/resources/META-INF/microprofile-config.properties");
+        assertThat(run("export --standalone", 2)).contains("no directory src/main");
+        Files.createDirectories(HOME.resolve("src/main"));
+        run("export --standalone");
+        assertThat(run("export --standalone")).doesNotContain("quarkus.config.locations");
+        Files.writeString(resource, "shop.banner=Mine\n");
+        assertThat(run("export --standalone", 1)).contains("has other properties");
+        assertThat(resource).hasContent("shop.banner=Mine");
     }
 
     private static String run(String command) {

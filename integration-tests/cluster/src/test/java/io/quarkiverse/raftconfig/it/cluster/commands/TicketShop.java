@@ -8,9 +8,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -69,10 +67,6 @@ final class TicketShop implements AutoCloseable {
 
     void useDependencies(String dependencies) throws IOException {
         NewProject.writeBuild(directory, "tix", dependencies + YAML);
-    }
-
-    void addProperties(String lines) throws IOException {
-        Files.writeString(directory.resolve("src/main/resources/application.properties"), lines, StandardOpenOption.APPEND);
     }
 
     /**

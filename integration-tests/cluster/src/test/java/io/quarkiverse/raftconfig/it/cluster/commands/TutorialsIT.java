@@ -29,6 +29,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.it.Ports;
+import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.commands.Tutorial.Step;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
@@ -196,9 +197,7 @@ class TutorialsIT {
         String leave = "docs/how-to/leave.md";
         String first = "[DE] k-1 fee 250, up to %s, for 600, Sale";
         String second = "[DE] k-1 fee 250, up to 12, for PT10M, DE123456789";
-        Map<String, String> variables = environment(onLoopback());
-        variables.merge("PATH", ThreeReplicas.required("cluster.cli"), (others, cli) -> cli + ":" + others);
-        try (Terminal terminal = new Terminal(directory, transcript("release"), variables);
+        try (Terminal terminal = terminalWithTheCommand(directory, "release");
                 TicketShop shop = new TicketShop(directory, terminal)) {
             // given two builds, and replicas of the first whose values are all stored
             List<String> mappings = Tutorial.read(release).excerpts();
@@ -247,17 +246,102 @@ class TutorialsIT {
             // when the service leaves, then it has the same values without the dependency
             follow(leave, "Export the values", terminal);
             List<String> excerpts = Tutorial.read(leave, "Build the service without the store").excerpts();
-            shop.addProperties(excerpts.get(0));
-            shop.useDependencies(excerpts.get(1));
+            shop.useDependencies(excerpts.get(0));
             shop.build("v3");
             assertThat(directory.resolve("v3/lib/main")).isDirectoryNotContaining("glob:**raft*");
-            terminal.run("export TIX_API_KEY=k-1").success();
+            terminal.run("export STORED_TIX_API_KEY=k-1").success();
             shop.rollOut("v3");
             shop.assertAllAnswer(second);
 
             // and no replica has ever answered with a value of its file
             assertThat(shop.answers()).containsOnly(first.formatted(20), first.formatted(12), second);
         }
+    }
+
+    @Test
+    @Order(7)
+    void aServiceLeavesItsEmbeddedStore(@TempDir Path directory) throws IOException {
+        try (Terminal terminal = terminalWithTheCommand(directory, "leave-embedded")) {
+            terminal.run("""
+                    export QUARKUS_RAFT_CONFIG_DATA_DIR=data QUARKUS_RAFT_CONFIG_SECRETS_KEY=%s
+                    export QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD=of-admin RAFT_CONFIG_USER=admin RAFT_CONFIG_PASSWORD=of-admin
+                    export RAFT_CONFIG_STORE=http://127.0.0.1:%s
+                    """.formatted(Cluster.secret(), ports.get("8080"))).success();
+            leaveTheStore(new FreightService(directory, terminal, ports.get("8080")), "quarkus-raft-config-embedded", "");
+        }
+    }
+
+    @Test
+    @Order(8)
+    void aServiceLeavesASharedStore(@TempDir Path directory) throws IOException {
+        try (Terminal terminal = terminalWithTheCommand(directory, "leave-shared")) {
+            String printed = terminal.start("%s/store/run --no-build --port %s --followers-port %s --directory %s"
+                    .formatted(clone, ports.get("8090"), ports.get("7431"), directory.resolve("store")),
+                    it -> it.contains("Listening on"));
+            terminal.run(printed.lines().filter(it -> it.startsWith("export ") && !it.startsWith("export PATH"))
+                    .collect(Collectors.joining("\n", "export RAFT_CONFIG_STORE=local\n", ""))
+                    .replace("--app orders", "--app freight --profile staging")).success();
+            // The own properties of the service replace the shared ones.
+            terminal.run("raft-config set tax.percent 16 --and 'freight.ports[2]=Gdansk' --accept unknown").success();
+            leaveTheStore(new FreightService(directory, terminal, ports.get("8080")), "quarkus-raft-config-client",
+                    " --app freight");
+        }
+    }
+
+    /** @param app the option that names the service in its store */
+    private static void leaveTheStore(FreightService freight, String artifact, String app) throws IOException {
+        Terminal terminal = freight.terminal();
+        String export = "raft-config export --standalone" + app;
+        String values = """
+                {baltic=of-the-jar, north-sea=k$$1}
+                [Bergen, Turku]
+                5 $$ für \\$
+                7
+                3
+                Hamburg
+                new scales of acme in kg
+                ORDERS_B
+                """;
+
+        // given stored values that the service has not read yet, and a deployment that has its former password
+        freight.write();
+        freight.build(Tutorial.read("README.md").excerpts().get(0).replace("quarkus-raft-config-embedded", artifact));
+        freight.start("QUARKUS_DATASOURCE_PASSWORD=locked");
+        String set = """
+                raft-config set tax.percent 7 --and freight.surcharge=3 --and freight.ports=Bergen,Turku \\
+                    --and 'freight.label=5 $$ für \\$' --and 'freight.api-keys.north-sea=k$$1' \\
+                    --and quarkus.rest-client.scales.url=http://127.0.0.1:%s/scales/new \\
+                    --and quarkus.rest-client.scales.headers.Unit=kg \\
+                    --and 'freight.stops[0].note=Slow' --and db.user=orders_b --and db.password=of-b --accept unknown%s
+                """.formatted(freight.port(), app);
+        soon().until(() -> terminal.run(set), it -> it.exitCode() == 0);
+
+        // then there is no file, because the variable would win against it, and a stop without a port would fail the start
+        assertThat(terminal.run(export).failure(1)).contains("! quarkus.datasource.password is set in EnvConfigSource", "! freight.stops[0].note")
+                .doesNotContain("locked", "of-b", "surcharge");
+        assertThat(freight.directory().resolve("src/main/resources/META-INF")).doesNotExist();
+
+        // when both are removed, and the service is exported
+        terminal.run("raft-config unset 'freight.stops[0].note'" + app).success();
+        terminal.interrupt();
+        freight.start("");
+        assertThat(soon().until(() -> terminal.run(export), it -> it.exitCode() == 0).output()).contains(
+                "! db.password: STORED_DB_PASSWORD", "! freight.api-keys.north-sea: STORED_FREIGHT_API_KEYS_NORTH_SEA");
+        assertThat(terminal.run("cat src/main/resources/META-INF/*").success()).doesNotContain("of-b", "k$", "k\\");
+        assertThat(freight.values()).isEqualTo(values);
+        terminal.interrupt();
+
+        // then it has the same values without the extension
+        freight.build("");
+        assertThat(freight.directory().resolve("target/quarkus-app/lib/main")).isDirectoryNotContaining("glob:**raft*");
+        freight.start("STORED_DB_PASSWORD=of-b STORED_FREIGHT_API_KEYS_NORTH_SEA='k\\$\\$1'");
+        assertThat(freight.values()).isEqualTo(values);
+    }
+
+    private Terminal terminalWithTheCommand(Path directory, String name) throws IOException {
+        Map<String, String> variables = environment(onLoopback());
+        variables.merge("PATH", ThreeReplicas.required("cluster.cli"), (others, cli) -> cli + ":" + others);
+        return new Terminal(directory, transcript(name), variables);
     }
 
     private void follow(String page, String heading, Terminal terminal) throws IOException {
