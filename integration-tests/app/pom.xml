@@ -70,6 +70,8 @@
                     <systemPropertyVariables>
                         <!-- Members as in production. These do not exist. -->
                         <quarkus.raft-config.members>a=127.0.0.1:1,b=127.0.0.1:2,c=127.0.0.1:3</quarkus.raft-config.members>
+                        <!-- Each start gets a temporary directory. -->
+                        <quarkus.raft-config.data-dir></quarkus.raft-config.data-dir>
                     </systemPropertyVariables>
                 </configuration>
             </plugin>

@@ -105,7 +105,7 @@ spec:
                 random_secret {{ $name }}-secrets-key key
               elif ! exists {{ $name }}-secrets-key; then
                 echo "The Secret {{ $name }}-peers exists, but {{ $name }}-secrets-key is missing. If the store had that key, put it back." >&2
-                echo "Otherwise create it, or set secrets.create=false to store passwords in clear text." >&2
+                echo "Otherwise create it, or set secrets.create=false to run without a key. The store then rejects new secrets." >&2
                 exit 1
               fi
               random_secret {{ $name }}-peers secret

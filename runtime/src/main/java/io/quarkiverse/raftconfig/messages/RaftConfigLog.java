@@ -340,9 +340,18 @@ public interface RaftConfigLog extends BasicLogger {
     void holdersNotServed(String nodeId, String application, String name);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 5337, value = "Node %s: the application keeps its last value of %s, or its deployed one if it has just "
-            + "started. The stored value %s.")
+    @Message(id = 5337, value = "Node %s: the application keeps its last value of %s, and does not become ready if it has "
+            + "just started. The stored value %s.")
     void keepsLastSecret(String nodeId, String name, String reason);
+
+    @LogMessage(level = Logger.Level.WARN)
+    @Message(id = 5338, value = "Node %s can read its secrets now, but the application keeps the values of its start. The "
+            + "process exits in %d s (quarkus.raft-config.restart.drain-time). Start it again, unless a supervisor does that.")
+    void exitsAfterRepair(String nodeId, long seconds);
+
+    @Message(id = 5339, value = "A message is hidden, because it contains the stored secret %s. The application probably "
+            + "can't convert that value. Write a valid one.")
+    String messageHidden(String name);
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1241, value = "The application on node %s starts with its deployed values, and without the replicated ones "
@@ -397,19 +406,17 @@ public interface RaftConfigLog extends BasicLogger {
     void beginsBlank(String nodeId, String directory);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 1223, value = "Node %s is a CLUSTER OF ONE, but %s. If this application has other replicas, they don't "
+    @Message(id = 1223, value = "Node %s is a CLUSTER OF ONE, but quarkus.raft-config.node-id is set. If this "
+            + "application has other replicas, they don't "
             + "get its replicated properties, and setting quarkus.raft-config.members later does not unite them. In that "
             + "case stop all replicas, set quarkus.raft-config.members to the same list on all, for the profile that "
             + "they run with, empty their data directories (here %s), and start them. If there is no other replica, "
             + "confirm this with quarkus.raft-config.members=%s=localhost:7420.")
-    void aloneThoughNamed(String nodeId, String sign, String directory, String sameNodeId);
+    void aloneThoughNamed(String nodeId, String directory, String sameNodeId);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 1252, value = "Node %s is a CLUSTER OF ONE, but it is named like the pod of a Deployment. Each such pod is a "
-            + "separate store, and loses its values when it is replaced. Run the application as a StatefulSet, or let it "
-            + "follow a store with quarkus.raft-config.follow. If you want one store for each pod, confirm this with "
-            + "quarkus.raft-config.node-id=a and quarkus.raft-config.members=a=localhost:7420.")
-    void aloneInDeployment(String nodeId);
+    @Message(id = 1253, value = "Node %s accepts no new value: %s.")
+    void acceptsNoValues(String nodeId, String missingSetting);
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1251, value = "Node %s can't reach a majority, because the Service %s lists only %d of the %d pods that a majority "

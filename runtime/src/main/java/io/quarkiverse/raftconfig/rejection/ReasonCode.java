@@ -27,6 +27,8 @@ public enum ReasonCode {
     NOT_POSSIBLE("{text}"),
     /** The API has no route for the path. */
     NO_SUCH_PATH("{text}"),
+    /** The member lacks a setting without which it would lose what is written. */
+    STORE_NOT_DURABLE("Nothing was written, because the store would lose it: {text}"),
 
     // Names
     NAME_EMPTY("must not be empty"),
@@ -111,7 +113,7 @@ public enum ReasonCode {
     /** The write would overwrite a secret without a condition. */
     SECRET_EXISTS("{text}, and is secret", "name"),
     SECRET_ROLLED_BACK("{name} is secret, so a rollback of its value needs a condition"),
-    SECRET_NEEDS_KEY("Nothing was written, because a write as a secret needs a key. Create one with openssl rand "
+    SECRET_NEEDS_KEY("Nothing was written, because {text} needs a key. Create one with openssl rand "
             + "-base64 32, set it as quarkus.raft-config.secrets.key on all members, and restart them one by "
             + "one"),
     /** This node can't encrypt or decrypt a secret that the write needs. */

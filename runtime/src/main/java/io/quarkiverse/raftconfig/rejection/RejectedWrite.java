@@ -127,8 +127,10 @@ public class RejectedWrite extends RuntimeException {
             case TOO_LARGE -> new LimitExceeded(LimitExceeded.Kind.TOO_LARGE, message);
             case TRIAL_FAILED -> new TrialFailed(message);
             case UNCHECKED -> new NoLeader(message);
+            case CONFLICT -> violations.isEmpty() ? this
+                    : new Refused(List.of(new Refused.Violation("write", "is rejected: " + message)));
             // The Java API has no exception for these reasons.
-            case INVALID, NO_AUTHOR, NO_CONDITION, NOT_FOUND, CONFLICT -> this;
+            case INVALID, NO_AUTHOR, NO_CONDITION, NOT_FOUND -> this;
         };
     }
 

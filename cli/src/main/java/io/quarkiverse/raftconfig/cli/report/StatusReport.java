@@ -97,6 +97,8 @@ public final class StatusReport {
         for (Json member : status.list("members").isEmpty() ? List.of(status.at("node")) : status.list("members")) {
             Stream.of("problem", "degraded", "waitingFor", "wayOut").filter(member::has)
                     .forEach(it -> problems.add(member.text("nodeId") + ": " + member.text(it)));
+            member.texts("missingSettings")
+                    .forEach(it -> problems.add(member.text("nodeId") + " accepts no new value: " + it));
         }
         long level = status.at("node").number("featureLevel", Long.MAX_VALUE);
         long supported = status.list("members").stream().mapToLong(it -> it.number("newestFeatureLevel", 0)).min().orElse(0);

@@ -49,7 +49,7 @@ final class Faults {
         String secret = "quarkus.raft-config.peer.secret";
         Map.of("quarkus.raft-config.application", "orders", "quarkus.raft-config.follow", String.join(",", addresses), secret,
                 cluster.replicas().get(0).setting(secret)).forEach(follower::set);
-        follower.unset("quarkus.raft-config.data-dir");
+        follower.set("quarkus.raft-config.data-dir", "");
         cluster.start();
         follower.start();
         follower.awaitReady(Cluster.START_TIMEOUT);

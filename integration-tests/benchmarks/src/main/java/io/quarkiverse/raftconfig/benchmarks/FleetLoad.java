@@ -102,7 +102,7 @@ final class FleetLoad {
         Replica node = new Replica(id, Ports.free(), directory.resolve(id), storeJar, ReadyMadeStore.JVM,
                 Map.of("quarkus.raft-config.follow", String.join(",", store.addresses()), "quarkus.raft-config.peer.secret",
                         store.members().get(0).setting("quarkus.raft-config.peer.secret")));
-        node.unset("quarkus.raft-config.data-dir");
+        node.set("quarkus.raft-config.data-dir", "");
         ReadyMadeStore.configure(node);
         node.start();
         node.awaitReady(Cluster.START_TIMEOUT);

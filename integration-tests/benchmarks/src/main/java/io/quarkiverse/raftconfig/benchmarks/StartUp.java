@@ -89,7 +89,7 @@ final class StartUp {
         try (var replica = new Replica("a", port, home, app.toAbsolutePath(), options, settings(port))) {
             following.forEach(replica::set);
             if (!following.isEmpty()) {
-                replica.unset("quarkus.raft-config.data-dir");
+                replica.set("quarkus.raft-config.data-dir", "");
             }
             long begun = System.nanoTime();
             replica.start();

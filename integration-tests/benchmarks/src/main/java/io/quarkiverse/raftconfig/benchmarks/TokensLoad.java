@@ -146,7 +146,7 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
         Replica service = new Replica(id, Ports.free(), directory.resolve(id), jar, jvm,
                 Map.of("quarkus.raft-config.follow", store.addresses().get(0), "QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN",
                         store.token("orders")));
-        service.unset("quarkus.raft-config.data-dir");
+        service.set("quarkus.raft-config.data-dir", "");
         return service;
     }
 

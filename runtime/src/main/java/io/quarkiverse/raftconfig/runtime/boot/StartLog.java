@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,13 +29,6 @@ import io.quarkus.runtime.LaunchMode;
 /** The lines that a start logs: how the node runs, and settings that are probably not meant so. */
 record StartLog(ValidatedSettings settings, Node node) {
 
-    /** The name of a second or later pod of a StatefulSet: pods are numbered from 0. */
-    private static final Pattern LATER_POD = Pattern.compile(".+-[1-9]\\d{0,2}");
-
-    /** Ends with the hash of the template and five random characters, for which Kubernetes uses no vowels. */
-    private static final Pattern POD_OF_DEPLOYMENT = Pattern
-            .compile(".+-[b-df-hj-np-tv-xz24-9]{5,10}-[b-df-hj-np-tv-xz24-9]{5}");
-
     void warnOfPeerSettings() {
         MemberStatus status = (MemberStatus) node.status();
         int port = settings.peerPort();
@@ -57,36 +49,17 @@ record StartLog(ValidatedSettings settings, Node node) {
     void memberStarted(DataDirectory directory) {
         MemberStatus status = (MemberStatus) node.status();
         String path = directory.path().toString();
-        // It may have founded a separate cluster by mistake. Such nodes all report that they are ready.
-        String sign = siblings();
+        List<String> missing = settings.durability().missingSettings(status);
+        missing.forEach(setting -> RaftConfigLog.LOG.acceptsNoValues(status.nodeName(), setting));
         boolean isAlone = settings.namesNoPeersInProduction() && status.membership().replicas().size() == 1;
-        if (isAlone && isPod(POD_OF_DEPLOYMENT)) {
-            RaftConfigLog.LOG.aloneInDeployment(status.nodeName());
-        } else if (isAlone && sign != null) {
-            RaftConfigLog.LOG.aloneThoughNamed(status.nodeName(), sign, path, status.nodeName());
+        if (isAlone && missing.isEmpty() && settings.nodeId() != null) {
+            RaftConfigLog.LOG.aloneThoughNamed(status.nodeName(), path, status.nodeName());
         }
         if (settings.hasPrivateStore()) {
             logPrivateStore(node.state().visible(), directory);
         } else {
             RaftConfigLog.LOG.started(status.nodeName(), path, status.revision(), status.membership().voters().size());
         }
-    }
-
-    /** A sign that this application has other replicas; null if there is none. */
-    private @Nullable String siblings() {
-        if (settings.configured().areForOtherProfile("members")) {
-            return key("members") + " is set for another profile";
-        } else if (settings.nodeId() != null) {
-            return key("node-id") + " is set";
-        }
-        return isPod(LATER_POD)
-                ? "the name of its pod, " + System.getenv("HOSTNAME") + ", ends like that of a second or later replica"
-                : null;
-    }
-
-    private static boolean isPod(Pattern name) {
-        String host = System.getenv("HOSTNAME");
-        return host != null && System.getenv("KUBERNETES_SERVICE_HOST") != null && name.matcher(host).matches();
     }
 
     /** The only line that dev mode and tests usually get from this extension. */

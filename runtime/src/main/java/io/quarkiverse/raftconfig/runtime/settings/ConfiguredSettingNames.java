@@ -45,10 +45,12 @@ public record ConfiguredSettingNames(SortedSet<String> names) {
         return new ConfiguredSettingNames(names);
     }
 
-    /** Whether a profile that is not active has {@code setting}. */
+    /** Whether a profile that is not active has {@code setting}. Those of dev mode and tests don't count. */
     public boolean areForOtherProfile(String setting) {
-        return names.stream().filter(name -> ParsedName.of(name).profile() != null)
-                .anyMatch(name -> withoutIndex(ParsedName.of(name).withoutProfile()).equals(PREFIX + setting));
+        return names.stream().map(ParsedName::of)
+                .filter(name -> name.profile() != null
+                        && !List.of("dev", "test").containsAll(List.of(name.profile().split(","))))
+                .anyMatch(name -> withoutIndex(name.withoutProfile()).equals(PREFIX + setting));
     }
 
     /** The names that are not settings, neither at run time nor at build time, each with the nearest setting. */

@@ -37,18 +37,19 @@ final class MissingVariables {
                 + members.stream().map(NodeId::value).collect(Collectors.joining(", ")),
                 "node-id", first);
         if (settings.dataDir().isEmpty()) {
-            add("Each replica needs a directory of its own, on a persistent disk. The default is data/raft-config", "data-dir",
+            add("Each replica needs a directory of its own, on a persistent disk", "data-dir",
                     "data/" + first);
         }
     }
 
-    /** The optional secrets are offered only together with a required variable. */
+    /** The secrets that a start does not need are offered only together with one that it does. */
     void addSecrets(boolean needsPeerSecret, boolean needsAdminPassword) {
         if (needsPeerSecret && settings.peer().secret().isEmpty()) {
             add("The peer secret, the same on all replicas. If others already run, use theirs", "peer.secret", NEW_SECRET);
         }
         if (!lines.isEmpty() && settings.secrets().key().isEmpty()) {
-            add("Optional, and the same on all replicas: encrypts stored secrets", "secrets.key", NEW_SECRET);
+            add("The key that encrypts stored secrets, the same on all replicas. If others already run, use theirs",
+                    "secrets.key", NEW_SECRET);
         }
         if (!lines.isEmpty() && needsAdminPassword) {
             add("Optional, and the same on all replicas: opens the HTTP API and the console for the user admin",

@@ -113,7 +113,8 @@ public interface RaftConfigSettings {
 
     /**
      * The directory for the node's log, snapshots and identity. It belongs to one node, and a node that loses it loses its
-     * vote. In test mode the default is a new directory for each start, which is deleted when the application stops.
+     * vote. In production, a member without this setting starts, but accepts no new value. In test mode the default is a new
+     * directory for each start, which is deleted when the application stops.
      */
     @ConfigDocDefault("data/raft-config; below target/raft-config in dev and test mode")
     Optional<Path> dataDir();
@@ -552,10 +553,16 @@ public interface RaftConfigSettings {
         /**
          * The key that encrypts the values of secret properties (`names.secret`) before they are replicated and stored. At
          * least 32 characters; `openssl rand -base64 32` creates one. Set the same key on all nodes: it is used once all
-         * members have it.
+         * members have it. In production, a new secret is rejected until then.
          */
-        @ConfigDocDefault("none: values are stored as they are")
+        @ConfigDocDefault("none")
         Optional<String> key();
+
+        /**
+         * Confirms that members without `secrets.key` may store new secrets in clear text: on their disks, and in backups.
+         */
+        @WithDefault("false")
+        boolean insecure();
 
         /** Earlier values of `secrets.key`, the newest first. Values that were encrypted with them stay readable. */
         @ConfigDocDefault("none")

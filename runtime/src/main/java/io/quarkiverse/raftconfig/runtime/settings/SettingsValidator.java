@@ -212,13 +212,13 @@ record SettingsValidator(RaftConfigSettings settings, ConfigSourceContext contex
         secrets.key().ifPresent(key -> SharedSecret.checked("secrets.key", key, problems::add));
         if (!launchMode.isDevOrTest() && isUnresolved("secrets.key")) {
             problems.add("secrets.key", "refers to a property or environment variable that is not set. Set it, because "
-                    + "without a key secrets would be stored in clear text");
+                    + "without the key this node could neither read nor store secrets");
         }
         List<String> previous = secrets.previousKeys().orElse(List.of());
         previous.forEach(key -> SharedSecret.checked("secrets.previous-keys", key, problems::add));
         if (!launchMode.isDevOrTest() && !previous.isEmpty() && secrets.key().isEmpty()) {
             problems.add("secrets.previous-keys",
-                    "needs " + key("secrets.key") + ", because without it new secrets would be stored in clear text");
+                    "needs " + key("secrets.key") + ", because without it new secrets could not be encrypted");
         }
         if (previous.size() >= PeerKeys.KEYS_MAX) {
             problems.add("secrets.previous-keys",

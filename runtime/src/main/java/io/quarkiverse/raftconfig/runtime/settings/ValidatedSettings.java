@@ -37,6 +37,7 @@ import io.quarkiverse.raftconfig.properties.secrets.SharedSecret;
 import io.quarkiverse.raftconfig.properties.state.TokenScope;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.RaftSettings;
+import io.quarkiverse.raftconfig.writes.rules.Durability;
 import io.quarkiverse.raftconfig.writes.rules.TrialTerms;
 import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 import io.quarkus.runtime.LaunchMode;
@@ -160,7 +161,20 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
                 mapping.idempotency().age().toMillis(),
                 mapping.checks().unchecked() == RaftConfigSettings.Checks.Unchecked.REJECT,
                 new TrialTerms(mapping.trials().minDuration(),
-                        mapping.trials().acceptable().map(ObjectionKind::named).orElse(List.of())));
+                        mapping.trials().acceptable().map(ObjectionKind::named).orElse(List.of())),
+                isMemberInProduction() && !mapping.secrets().insecure(), durability());
+    }
+
+    public Durability durability() {
+        if (!isMemberInProduction()) {
+            return Durability.DURABLE;
+        }
+        return new Durability(dataDir != null && mapping.dataDir().isEmpty() ? dataDir.toAbsolutePath() : null,
+                namesNoPeersInProduction() ? SignsOfReplicas.find(configured, System.getenv()) : null);
+    }
+
+    private boolean isMemberInProduction() {
+        return launchMode == LaunchMode.NORMAL && !isFollower();
     }
 
     public NodeSettings node() {

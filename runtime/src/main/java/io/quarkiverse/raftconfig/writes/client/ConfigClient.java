@@ -202,7 +202,15 @@ public final class ConfigClient {
             String by,
             @Nullable String comment,
             Duration timeout) {
-        return uni(() -> new TokenWriter(nodeClient).create(application, profiles, isByAdmin, by, comment, timeout));
+        return uni(() -> {
+            requireDurableStore();
+            return new TokenWriter(nodeClient).create(application, profiles, isByAdmin, by, comment, timeout);
+        });
+    }
+
+    /** As {@link io.quarkiverse.raftconfig.writes.rules.Durability#require}, for what is stored without a {@link Write}. */
+    public void requireDurableStore() {
+        validator.limits().durability().require(nodeClient.node().status());
     }
 
     /** As {@link TokenWriter#withdraw}. */

@@ -4,11 +4,13 @@ import static io.quarkiverse.raftconfig.writes.model.WriteRule.APPROVAL;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.CHECKED;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.CONDITIONS;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.DRIFT;
+import static io.quarkiverse.raftconfig.writes.model.WriteRule.DURABLE;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.IF_MATCH;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.IF_MATCH_FOR_SECRETS;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.KEY;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.KNOWN_NAMES;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.NAMES;
+import static io.quarkiverse.raftconfig.writes.model.WriteRule.NEW_SECRETS;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.NEW_VALUES;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.NEXT_START;
 import static io.quarkiverse.raftconfig.writes.model.WriteRule.OVERRIDES;
@@ -44,10 +46,12 @@ import io.quarkiverse.raftconfig.fleet.checks.model.CheckRequest.Topic;
 @SuppressWarnings("ImmutableEnumChecker") // Its lists are unmodifiable.
 public enum WritePolicy {
     CHANGE(Topic.NEW_VALUES, TIMES, KEY, REQUIRED_TRIAL, TRIAL_TERMS, APPROVAL, RESERVED_NAMES, PROPOSABLE, SIZE, NEW_VALUES,
-            PASSWORDS, CONDITIONS, REVEALABLE, PLANNABLE, NEXT_START, KNOWN_NAMES, READABLE_SECRETS, CHECKED, TRIABLE),
+            PASSWORDS, DURABLE, NEW_SECRETS, CONDITIONS, REVEALABLE, PLANNABLE, NEXT_START, KNOWN_NAMES, READABLE_SECRETS,
+            CHECKED, TRIABLE),
     IMPORT(Topic.NEW_VALUES, KEY, REQUIRED_TRIAL, TRIAL_TERMS, APPROVAL, RESERVED_NAMES, IF_MATCH, PROPOSABLE, SIZE, NEW_VALUES,
-            PASSWORDS, CONDITIONS, DRIFT, REMOVALS, NEXT_START, OVERRIDES, KNOWN_NAMES, USED_NAMES, READABLE_SECRETS, CHECKED),
-    APPROVE(Topic.NEXT_START, TIMES, TRIAL_TERMS, SIZE, TYPES, PLANNABLE, NEXT_START, READABLE_SECRETS, CHECKED),
+            PASSWORDS, DURABLE, NEW_SECRETS, CONDITIONS, DRIFT, REMOVALS, NEXT_START, OVERRIDES, KNOWN_NAMES, USED_NAMES,
+            READABLE_SECRETS, CHECKED),
+    APPROVE(Topic.NEXT_START, TIMES, TRIAL_TERMS, SIZE, TYPES, DURABLE, PLANNABLE, NEXT_START, READABLE_SECRETS, CHECKED),
     BEGIN(Topic.NEXT_START, SIZE, NEW_VALUES, NEXT_START),
     /** Has TYPES in place of NEW_VALUES, because an earlier value may return although no mapping has its name. */
     UNDO(Topic.NEXT_START, KEY, REQUIRED_TRIAL, TRIAL_TERMS, APPROVAL, PROPOSABLE, SIZE, TYPES, CONDITIONS, REVEALABLE,
@@ -59,7 +63,7 @@ public enum WritePolicy {
     NO_RULES(null);
 
     /** The same for all kinds: a member can't tell a rollback that was sent as a transaction from any other transaction. */
-    private static final List<WriteRule> OF_FOLLOWERS = List.of(SIZE, NAMES, NEXT_START, KNOWN_NAMES, CHECKED);
+    private static final List<WriteRule> OF_FOLLOWERS = List.of(SIZE, NAMES, DURABLE, NEXT_START, KNOWN_NAMES, CHECKED);
 
     private final @Nullable Topic topic;
     private final List<WriteRule> overHttp;

@@ -39,6 +39,10 @@ public enum WriteRule {
     /** The caller may write the properties that the write turns out to change. */
     RIGHTS(Stage.BEFORE_READ),
 
+    /** This member would not lose a new value. */
+    DURABLE(Stage.AFTER_READ),
+    /** In production, a name becomes a stored secret only with a key. */
+    NEW_SECRETS(Stage.AFTER_READ),
     /** Conditions hold now, where the write would otherwise use up its idempotency key or be sent in vain. */
     CONDITIONS(Stage.AFTER_READ),
     /** With {@code secret=false}: a member makes it, and it is neither planned nor proposed. */

@@ -54,6 +54,8 @@ public record RuleChecks(WriteValidator validator, Write write, WriteContext con
             case NEW_VALUES -> () -> validator.checkNewValues(write, context);
             case PASSWORDS -> () -> PasswordRule.check(write, context);
             case RIGHTS -> this::checkRights;
+            case DURABLE -> () -> validator.limits().durability().check(write, context);
+            case NEW_SECRETS -> () -> new NewSecrets(validator).check(write, context);
             case CONDITIONS -> write.kind().policy() == WritePolicy.IMPORT ? this::checkImportCondition : this::checkConditions;
             case REVEALABLE -> this::checkRevealable;
             case DRIFT -> () -> DriftSearch.check(write, context);
@@ -128,7 +130,7 @@ public record RuleChecks(WriteValidator validator, Write write, WriteContext con
             throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT, ReasonCode.NOT_POSSIBLE
                     .of("Nothing was written, because followers can't write secrets. Send it to a member"));
         } else if (!validator.encryption().isOn()) {
-            throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT, ReasonCode.SECRET_NEEDS_KEY.of());
+            throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT, ReasonCode.SECRET_NEEDS_KEY.of("a write as a secret"));
         }
     }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -30,6 +31,8 @@ import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
 import io.quarkiverse.raftconfig.writes.model.WriteErrors;
+import io.quarkiverse.raftconfig.writes.rules.NewSecrets;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 import io.quarkiverse.raftconfig.writes.steps.WriteStep.Pipeline;
 
 /** Keeps the secrets of a write from others: encrypts them for the leader, and leaves them out of checks. Thread-safe. */
@@ -51,12 +54,14 @@ final class SecretWrites {
     private final RetryingNodeClient nodeClient;
     private final Node node;
     private final SecretEncryption encryption;
+    private final NewSecrets newSecrets;
 
-    SecretWrites(RetryingNodeClient nodeClient, SecretEncryption encryption) {
+    SecretWrites(RetryingNodeClient nodeClient, WriteValidator validator) {
         this.nodeClient = nodeClient;
         this.node = nodeClient.node();
         this.meeting = Deadline.after(MEETING, node.clock());
-        this.encryption = encryption;
+        this.encryption = validator.encryption();
+        this.newSecrets = new NewSecrets(validator);
     }
 
     /** {@code transaction} with encrypted secrets. It is a command of {@code write}, which must have passed all checks. */
@@ -65,7 +70,8 @@ final class SecretWrites {
         long halfAtMillis = node.clock().nowMillis() + deadline.leftMillis() / 2;
         boolean isRequired = (write.declaresSecrets() || node.status().reads(Features.NO_SECRET_DOWNGRADE))
                 && SecretEncryption.hasSecret(transaction, context.secrets(write)::isMarked);
-        return encrypted(transaction, context.secrets(write)::isSecret, isRequired, deadline,
+        BooleanSupplier forbidsClearText = () -> isRequired || !newSecrets.needingKey(write, context).isEmpty();
+        return encrypted(transaction, context.secrets(write)::isSecret, isRequired, forbidsClearText, deadline,
                 new Deadline(node.clock(), Math.min(meeting.atMillis(), halfAtMillis), deadline.onHungDisk()))
                 .thenApply(encoded -> write.intent().kind() == Cause.Kind.UNDO ? withoutDowngrade(encoded, write, context)
                         : encoded);
@@ -84,31 +90,34 @@ final class SecretWrites {
         return encoded;
     }
 
-    /** @param isRequired whether to reject the write, instead of storing clear text */
+    /**
+     * @param isRequired whether a name is marked as secret, so that all members must keep it encrypted
+     * @param forbidsClearText whether to reject the write, instead of storing clear text
+     */
     private CompletableFuture<Transaction> encrypted(Transaction transaction, Predicate<String> names, boolean isRequired,
-            Deadline deadline, Deadline waiting) {
+            BooleanSupplier forbidsClearText, Deadline deadline, Deadline waiting) {
         if (!SecretEncryption.hasSecret(transaction, names)) {
             return CompletableFuture.completedFuture(transaction);
         } else if (encryption.lacksEveryKey(node.state())) {
             return CompletableFuture.failedFuture(WriteErrors.refused("secrets.key", ReasonCode.KEY_UNAVAILABLE.of(
                     "is not set on this node, but the secrets of this cluster are encrypted. Set "
                             + "quarkus.raft-config.secrets.key as on the other nodes, or write through one of them")));
-        } else if (!encryption.isOn() && !isRequired) {
+        } else if (!encryption.isOn() && !forbidsClearText.getAsBoolean()) {
             return CompletableFuture.completedFuture(transaction);
         }
         Choice choice = encryption.choose(node.state());
         EncryptionKey key = encryption.isOn() ? choice.key() : encryption.keyInUse(node.state());
         if (key == null && choice.isEarly() && !waiting.isOver()) {
             return nodeClient.afterPause()
-                    .thenCompose(passed -> encrypted(transaction, names, isRequired, deadline, waiting));
+                    .thenCompose(passed -> encrypted(transaction, names, isRequired, forbidsClearText, deadline, waiting));
         } else if (key == null) {
-            return CompletableFuture.completedFuture(inClearText(transaction, isRequired,
+            return CompletableFuture.completedFuture(inClearText(transaction, forbidsClearText,
                     Objects.requireNonNullElse(choice.obstacle(), "quarkus.raft-config.secrets.key is not set on this node")));
         }
         return nodeClient
                 .raisingFeatureLevel(isRequired ? Features.NO_SECRET_DOWNGRADE : Features.ENCRYPTED_VALUES, deadline)
                 .thenApply(obstacle -> obstacle.isEmpty() ? bounded(SecretEncryption.encrypted(transaction, key, names))
-                        : inClearText(transaction, isRequired, obstacle));
+                        : inClearText(transaction, forbidsClearText, obstacle));
     }
 
     /** The same command, which ends the secrecy of its names if {@code write} does. */
@@ -126,8 +135,8 @@ final class SecretWrites {
         });
     }
 
-    private Transaction inClearText(Transaction transaction, boolean isRequired, String why) {
-        if (isRequired) {
+    private Transaction inClearText(Transaction transaction, BooleanSupplier isForbidden, String why) {
+        if (isForbidden.getAsBoolean()) {
             throw WriteErrors.refused("secret",
                     ReasonCode.KEY_UNAVAILABLE.of("can't be encrypted, so nothing was written: " + why));
         }

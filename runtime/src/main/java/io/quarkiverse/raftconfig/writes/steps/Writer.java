@@ -60,7 +60,7 @@ public final class Writer {
         this.validator = validator;
         this.retries = new RetryDetector(nodeClient);
         RuleStages rules = new RuleStages(validator);
-        SecretWrites secrets = new SecretWrites(nodeClient, validator.encryption());
+        SecretWrites secrets = new SecretWrites(nodeClient, validator);
         this.applications = new OtherApplicationsCheck(nodeClient, validator, rules);
         this.reader = new WriteContextReader(nodeClient, validator, rules, applications);
         this.trials = new TrialRunner(nodeClient, validator, secrets);

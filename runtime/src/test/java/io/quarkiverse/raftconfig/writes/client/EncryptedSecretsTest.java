@@ -35,6 +35,8 @@ import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.StoredSecrets;
 import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.rules.Durability;
+import io.quarkiverse.raftconfig.writes.rules.TrialTerms;
 import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
@@ -56,12 +58,16 @@ class EncryptedSecretsTest {
         final SecretEncryption encryption;
 
         Node(String key, String... previous) {
+            this(WriteLimits.DEFAULTS, key, previous);
+        }
+
+        Node(WriteLimits limits, String key, String... previous) {
             AnyThread thread = new AnyThread();
             encryption = new SecretEncryption("a", new Keyring(key.isEmpty() ? null : key, Arrays.asList(previous)),
                     NameRules.DEFAULTS,
                     () -> others);
             client = new ConfigClient(replica,
-                    new WriteValidator(WriteLimits.DEFAULTS, TestRules.ANY_VALUE, encryption), thread,
+                    new WriteValidator(limits, TestRules.ANY_VALUE, encryption), thread,
                     10);
             store = new BlockingConfigStore(client, thread);
             reactive = new UniConfigStore(client);
@@ -105,6 +111,26 @@ class EncryptedSecretsTest {
             assertThat(watch.next(Duration.ofMinutes(1))).get().isInstanceOfSatisfying(WatchEvent.Change.class,
                     it -> assertThat(values(it.revision().changes().get(0))).containsExactly("one", "two"));
         }
+    }
+
+    @Test
+    void inProductionANewSecretWaitsUntilAllMembersHaveTheKey() {
+        // given a secret in clear text, and a member that does not have the first key yet
+        new Node("").store.put(NAME, "one");
+        others.put("b", has());
+        Node node = new Node(new WriteLimits(255, 1000, WriteLimits.DEFAULTS.store(), 128, 1000, 1000, 600_000, false,
+                TrialTerms.DEFAULTS, true, Durability.DURABLE), NEW);
+
+        // then a new secret is rejected, but the stored one can be replaced
+        assertThatThrownBy(() -> node.store.put("pay.api-key", "canary")).isInstanceOf(Refused.class)
+                .hasMessageContaining("these members may not have quarkus.raft-config.secrets.key");
+        assertThat(replica.state().find("pay.api-key")).isNull();
+        node.store.put(NAME, "two");
+
+        // when that member has the key, then the new secret is encrypted
+        others.put("b", has(NEW));
+        node.store.put("pay.api-key", "canary");
+        assertThat(EncryptedValue.isEncrypted(stored("pay.api-key"))).isTrue();
     }
 
     private static List<String> values(PropertyChange change) {

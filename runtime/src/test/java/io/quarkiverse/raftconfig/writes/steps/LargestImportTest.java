@@ -36,6 +36,9 @@ import io.quarkiverse.raftconfig.writes.client.InMemoryNode;
 import io.quarkiverse.raftconfig.writes.kinds.ImportWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
+import io.quarkiverse.raftconfig.writes.rules.ApplicationChecks;
+import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
+import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
 /** The largest import that the settings allow, all of it secret, is one entry of the log. */
 @Tag("core")
@@ -47,7 +50,8 @@ class LargestImportTest {
             new Keyring("0123456789abcdefghijklmnopqrstuv", List.of()),
             NameRules.DEFAULTS, Map::of);
     private final InMemoryNode node = new InMemoryNode();
-    private final SecretWrites secrets = new SecretWrites(new RetryingNodeClient(node, AnyThread.alone()), encryption);
+    private final SecretWrites secrets = new SecretWrites(new RetryingNodeClient(node, AnyThread.alone()),
+            new WriteValidator(WriteLimits.DEFAULTS, ApplicationChecks.NONE, encryption));
 
     private static Transaction importOf(int bytesOfEach) {
         List<Change> changes = new ArrayList<>();

@@ -83,7 +83,7 @@ final class Nodes implements AutoCloseable {
         Replica follower = new Replica(id, Ports.free(), Path.of(System.getProperty("console.directory"), id),
                 Path.of(System.getProperty("console.app")), JVM,
                 Map.of("quarkus.raft-config.follow", "127.0.0.1:" + port, secret, member.setting(secret)));
-        follower.unset("quarkus.raft-config.data-dir");
+        follower.set("quarkus.raft-config.data-dir", "");
         follower.start();
         return follower;
     }

@@ -41,7 +41,7 @@ final class Team implements AutoCloseable {
         this.service = new Replica(application + "-1", Ports.free(), directory.resolve(application),
                 Path.of(System.getProperty("keycloak.service")), Cluster.SMALL_JVM,
                 Map.of("quarkus.config.profile.parent", ""));
-        service.unset("quarkus.raft-config.data-dir");
+        service.set("quarkus.raft-config.data-dir", "");
     }
 
     void logIn() {

@@ -4416,6 +4416,10 @@ components:
           type: [string, 'null']
           description: 'Why this node stopped participating, or rejects writes and linearizable reads; otherwise `null`.'
         wayOut: {type: [string, 'null'], description: What an operator can do about `degraded` or `place`.}
+        missingSettings:
+          type: array
+          items: {type: string}
+          description: The settings without which this member would lose what is written, and what to do. It accepts no new value unless this is empty.
         place:
           type: string
           enum: [BLANK, VOTER, LEARNER, REMOVED, REPLACED]
@@ -4589,6 +4593,7 @@ components:
         | `invalid-input` | | A parameter, a header or the body has the wrong form. |
         | `not-possible` | | The parts of the request can't be combined, or this node can't do what they ask for. |
         | `no-such-path` | | The API has no route for the path. A proxy may have decoded the name of a property in it. |
+        | `store-not-durable` | | The member lacks a setting without which it would lose what is written. |
         | `name-empty` | | The name is empty. |
         | `name-too-long` | `max` | The name has more than `max` bytes. |
         | `name-syntax` | `position` | The character of the name at `position`, counted from 1, is not allowed. |
@@ -4700,7 +4705,8 @@ components:
         | `afterPlannedEnd` | `true`: the reason concerns the time after the planned end of a temporary value. |
         | `forwarded` | `true`: this node is a follower, and a member has given the reason. The `field` of a violation is then `write`. |
         | `property` | With `forwarded`: what the member has rejected. |
-      enum: [unspecified, invalid-input, not-possible, no-such-path, name-empty, name-too-long, name-syntax, name-needs-quotes, name-reserved,
+      enum: [unspecified, invalid-input, not-possible, no-such-path, store-not-durable,
+        name-empty, name-too-long, name-syntax, name-needs-quotes, name-reserved,
         name-of-proposal, protected, protected-setting, protected-unless-opened, protected-for-others, protected-by-reference,
         fixed-by-build, needs-application, misspelled-setting, no-such-component, unconfirmed-setting, unmapped-name, unknown-name,
         unused-name, wrong-type, value-empty, constraint-violated, type-not-loadable, invalid-value, invalid-log-level, value-encrypted,

@@ -199,8 +199,8 @@ class ProductionTest {
         Map<String, String> staging = Map.of("quarkus.profile", "staging", "%prod.quarkus.raft-config.members",
                 "a=localhost:7420,b=localhost:7421");
         try (Replica replica = run(directory, Map.of(), staging).awaitStarted()) {
-            assertThat(replica.output()).contains("WARN").contains("is a CLUSTER OF ONE")
-                    .contains("quarkus.raft-config.members is set for another profile").contains(directory.toString());
+            assertThat(replica.output()).contains("WARN").contains("accepts no new value")
+                    .contains("another profile has quarkus.raft-config.members");
         }
         // and a name, or a pod that is not the first one
         try (Replica replica = run(StoredState.newDirectory(), Map.of("QUARKUS_RAFT_CONFIG_NODE_ID", "a"), Map.of())
@@ -209,20 +209,20 @@ class ProductionTest {
         }
         Map<String, String> pod = Map.of("HOSTNAME", "shop-1", "KUBERNETES_SERVICE_HOST", "127.0.0.1");
         try (Replica replica = run(StoredState.newDirectory(), pod, Map.of()).awaitStarted()) {
-            assertThat(replica.output()).contains("Node shop-1 is a CLUSTER OF ONE");
+            assertThat(replica.output()).contains("Node shop-1 accepts no new value", "later pod of a StatefulSet");
         }
         Map<String, String> ofDeployment = Map.of("HOSTNAME", "shop-7d9f8b6c54-x2lqz", "KUBERNETES_SERVICE_HOST", "127.0.0.1");
         try (Replica replica = run(StoredState.newDirectory(), ofDeployment, Map.of()).awaitStarted()) {
-            assertThat(replica.output()).contains("is a CLUSTER OF ONE", "pod of a Deployment", "StatefulSet");
+            assertThat(replica.output()).contains("accepts no new value", "pod of a Deployment", "StatefulSet");
         }
         // but not without such a sign, or if it is confirmed
         try (Replica replica = run(StoredState.newDirectory()).awaitStarted()) {
-            assertThat(replica.output()).doesNotContain("CLUSTER OF ONE");
+            assertThat(replica.output()).doesNotContain("CLUSTER OF ONE", "accepts no new value");
         }
         Map<String, String> confirmed = Map.of("quarkus.raft-config.node-id", "a", "quarkus.raft-config.members",
                 "a=localhost:7420");
         try (Replica replica = run(StoredState.newDirectory(), Map.of(), confirmed).awaitStarted()) {
-            assertThat(replica.output()).doesNotContain("CLUSTER OF ONE");
+            assertThat(replica.output()).doesNotContain("CLUSTER OF ONE", "accepts no new value");
         }
     }
 

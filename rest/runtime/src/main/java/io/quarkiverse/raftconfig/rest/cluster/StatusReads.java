@@ -41,6 +41,7 @@ import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
 import io.quarkiverse.raftconfig.runtime.usage.OutdatedValueFinder;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.rules.WriteLimits;
 import io.smallrye.mutiny.Uni;
 
 /** Shows the status of a node, from what it knows itself. */
@@ -53,7 +54,7 @@ public final class StatusReads {
     private final LiveComponentRegistry components;
     private final SecretEncryption encryption;
     private final ReadablePasswords readablePasswords;
-    private final long stateBytesMax;
+    private final WriteLimits limits;
     private final ExtensionVersion version;
     private final DiskSpace disk;
     private CompletableFuture<Optional<Long>> freeBytes = CompletableFuture.completedFuture(Optional.empty());
@@ -70,7 +71,7 @@ public final class StatusReads {
         this.readablePasswords = new ReadablePasswords(encryption.names());
         this.outdatedValueFinder = outdatedValueFinder;
         this.components = components;
-        this.stateBytesMax = client.validator().limits().store().bytes();
+        this.limits = client.validator().limits();
         this.version = version;
         this.disk = disk;
         this.settings = settings;
@@ -139,6 +140,7 @@ public final class StatusReads {
                 .put("place", MembershipStatus.BLANK.name())
                 .put("waitingFor", status.waitingFor());
         components.rejections().stream().map(RejectedValues::description).forEach(view.putArray("stale")::add);
+        limits.durability().missingSettings(status).forEach(view.putArray("missingSettings")::add);
         if (settings.startupValues() != null) {
             view.put("startupValues", settings.startupValues());
         }
@@ -155,7 +157,7 @@ public final class StatusReads {
         view.set("committedMembership", membership(Membership.BLANK, 0));
         view.put("changingMembership", false);
         view.putObject("disk").put("logBytes", 0).put("logBytesMax", RaftSettings.DEFAULTS.logBytesMax())
-                .put("stateBytes", state.sizeBytes()).put("stateBytesMax", stateBytesMax).put("freeBytes", freeBytes);
+                .put("stateBytes", state.sizeBytes()).put("stateBytesMax", limits.store().bytes()).put("freeBytes", freeBytes);
         view.set("secrets", secrets());
         if (status instanceof FollowerStatus follower) {
             view.put("ageMillis", follower.ageMillis());

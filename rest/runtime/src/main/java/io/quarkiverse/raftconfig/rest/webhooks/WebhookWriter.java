@@ -23,6 +23,7 @@ import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.quarkiverse.raftconfig.writes.call.Deadline;
 import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
+import io.quarkiverse.raftconfig.writes.rules.NewSecrets;
 
 /**
  * Stores and removes webhooks, and their progress. No property changes, so these commands pass none of the rules of a write.
@@ -46,6 +47,7 @@ record WebhookWriter(ConfigClient client) {
     }
 
     CompletableFuture<Webhook> add(Wanted wanted, Duration timeout) {
+        client.requireDurableStore();
         Deadline deadline = nodeClient().deadline(timeout);
         return nodeClient().raisingFeatureLevel(Features.WEBHOOKS, deadline).thenCompose(obstacle -> {
             if (!obstacle.isEmpty()) {
@@ -89,7 +91,6 @@ record WebhookWriter(ConfigClient client) {
         return Webhook.of(new StoredWebhook(wanted.id(), wanted.application(), stored.get(0), stored.get(1), stored.get(2)));
     }
 
-    /** Only a store without a key keeps clear text, as it does for all secrets. */
     private String encrypted(String name, String text, PublishedState state) {
         SecretEncryption encryption = client.validator().encryption();
         SecretEncryption.Choice choice = encryption.choose(state);
@@ -98,6 +99,8 @@ record WebhookWriter(ConfigClient client) {
             throw Problem.conflict("No webhook was added, because its URL can't be encrypted: " + Objects
                     .requireNonNullElse(choice.obstacle(),
                             "set quarkus.raft-config.secrets.key on this node, as on the others"));
+        } else if (key == null && client.validator().limits().needsKey()) {
+            throw NewSecrets.withoutKey("the URL of a webhook");
         }
         return key == null ? text : key.encrypt(name, text, null);
     }

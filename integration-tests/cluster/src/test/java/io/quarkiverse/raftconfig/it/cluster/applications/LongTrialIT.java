@@ -103,7 +103,7 @@ class LongTrialIT {
                 Map.of("quarkus.raft-config.follow", StoreMembers.followed(store).split(",", 2)[1],
                         "quarkus.raft-config.application", "orders", "quarkus.raft-config.peer.secret",
                         members.get(0).setting("quarkus.raft-config.peer.secret")));
-        instance.unset("quarkus.raft-config.data-dir");
+        instance.set("quarkus.raft-config.data-dir", "");
         return instance;
     }
 }

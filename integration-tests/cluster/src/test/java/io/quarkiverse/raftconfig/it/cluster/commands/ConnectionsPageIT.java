@@ -160,7 +160,7 @@ class ConnectionsPageIT {
                         // So each login is used for new connections again and again.
                         "quarkus.datasource.jdbc.max-lifetime", "3s", "quarkus.datasource.reactive.max-lifetime", "3s",
                         "quarkus.datasource.jdbc.acquisition-timeout", "50s"));
-        instance.unset("quarkus.raft-config.data-dir");
+        instance.set("quarkus.raft-config.data-dir", "");
         return instance;
     }
 

@@ -126,7 +126,7 @@ class ReportedStartsIT {
         Cluster.delete(DIRECTORY.resolve(id));
         Replica instance = new Replica(id, Ports.free(), DIRECTORY.resolve(id), ThreeReplicas.app(), LongLimits.JVM,
                 Map.of("quarkus.raft-config.follow", StoreMembers.followed(store)));
-        instance.unset("quarkus.raft-config.data-dir");
+        instance.set("quarkus.raft-config.data-dir", "");
         return instance;
     }
 

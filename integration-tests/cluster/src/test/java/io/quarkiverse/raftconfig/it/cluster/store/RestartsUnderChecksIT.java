@@ -114,7 +114,7 @@ class RestartsUnderChecksIT {
                 Path.of(ThreeReplicas.required("cluster.orders")), LongLimits.JVM,
                 Map.of("quarkus.raft-config.follow", StoreMembers.followed(store), "quarkus.raft-config.application", "orders",
                         "quarkus.raft-config.peer.secret", store.replicas().get(0).setting("quarkus.raft-config.peer.secret")));
-        instance.unset("quarkus.raft-config.data-dir");
+        instance.set("quarkus.raft-config.data-dir", "");
         return instance;
     }
 

@@ -91,7 +91,7 @@ export class ClusterPage extends Part {
             </h3>
             ${problem(status?.degraded)} ${status?.wayOut ? html`<p class="note">${status.wayOut}</p>` : nothing}
             ${status?.waitingFor ? html`<p class="note">${status.waitingFor}</p>` : nothing}
-            ${problem(status?.secrets?.problem)}
+            ${problem(status?.secrets?.problem)} ${status?.missingSettings?.map(problem)}
             ${broken.map((/** @type {any} */ peer) => html`<p class="note">${peer.id}: ${peer.problem}</p>`)}
             <dl>
                 ${item('address', address)}

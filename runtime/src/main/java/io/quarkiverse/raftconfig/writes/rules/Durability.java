@@ -1,0 +1,74 @@
+package io.quarkiverse.raftconfig.writes.rules;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.Property;
+import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
+import io.quarkiverse.raftconfig.cluster.ports.NodeStatus;
+import io.quarkiverse.raftconfig.properties.command.Cause;
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteContext;
+import io.quarkiverse.raftconfig.writes.model.WritePolicy;
+
+/**
+ * Why a member would lose what is written to it. It then accepts no new value, but everything that a repair needs.
+ *
+ * @param defaultDirectory where the data is because {@code data-dir} is not set; otherwise null
+ * @param signOfReplicas why the application seems to have other replicas, although the settings name no peers; null if it does
+ *        not
+ */
+public record Durability(@Nullable Path defaultDirectory, @Nullable String signOfReplicas) {
+
+    public static final Durability DURABLE = new Durability(null, null);
+
+    /** For each setting that is missing: the consequence, and what to do. */
+    public List<String> missingSettings(NodeStatus status) {
+        List<String> missing = new ArrayList<>();
+        if (defaultDirectory != null) {
+            missing.add("quarkus.raft-config.data-dir is not set, so a start in another directory would have an empty store. "
+                    + "Stop the node, move " + defaultDirectory + " to a persistent disk, and set data-dir to the new path");
+        }
+        if (signOfReplicas != null && status instanceof MemberStatus member && member.membership().replicas().size() == 1) {
+            missing.add("quarkus.raft-config.members is not set, but " + signOfReplicas + ", so each replica is a separate "
+                    + "store. List the members, run a StatefulSet, or follow a store. If this node is the only one, confirm "
+                    + "that with quarkus.raft-config.members=" + status.nodeName() + "=localhost:7420");
+        }
+        return missing;
+    }
+
+    /** @throws RejectedWrite if a setting is missing */
+    public void require(NodeStatus status) {
+        List<String> missing = missingSettings(status);
+        if (!missing.isEmpty()) {
+            throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT,
+                    ReasonCode.STORE_NOT_DURABLE.of(String.join(". Also, ", missing)));
+        }
+    }
+
+    /** {@link io.quarkiverse.raftconfig.writes.model.WriteRule#DURABLE}. */
+    void check(Write write, WriteContext context) {
+        if (!equals(DURABLE) && !bringsBackValues(write)
+                && write.changes().stream().anyMatch(change -> isNewValue(change, context))) {
+            require(context.node().status());
+        }
+    }
+
+    /** An undo or a rollback may also come as an approval, or from a follower. */
+    private static boolean bringsBackValues(Write write) {
+        Cause.Kind operation = write.intent().operation().kind();
+        return operation == Cause.Kind.UNDO || operation == Cause.Kind.ROLLBACK
+                || write.kind().policy() == WritePolicy.ROLLBACK;
+    }
+
+    private static boolean isNewValue(Change change, WriteContext context) {
+        Property stored = context.stored().find(change.name());
+        return change.value() != null && (stored == null || !stored.value().equals(change.value()));
+    }
+}

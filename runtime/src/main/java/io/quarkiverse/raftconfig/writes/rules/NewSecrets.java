@@ -1,0 +1,47 @@
+package io.quarkiverse.raftconfig.writes.rules;
+
+import java.util.List;
+
+import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import io.quarkiverse.raftconfig.rejection.RejectedWrite;
+import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteContext;
+
+/**
+ * In production, a name becomes a stored secret only if its value is encrypted. A secret that is stored already can be replaced
+ * and brought back without a key, because that may end an incident.
+ */
+public record NewSecrets(WriteValidator validator) {
+
+    /** The names that {@code write} must not store in clear text. */
+    public List<String> needingKey(Write write, WriteContext context) {
+        if (!validator.limits().needsKey() || !write.kind().policy().hasNewValues()) {
+            return List.of();
+        }
+        return write.concerned().stream().filter(change -> change.value() != null).map(Change::name)
+                .filter(context.secrets(write)::isSecret)
+                .filter(name -> Plans.withItsPlan(context.stored(), name).stream().noneMatch(validator.encryption()::isSecret))
+                .distinct().toList();
+    }
+
+    /** {@link io.quarkiverse.raftconfig.writes.model.WriteRule#NEW_SECRETS}. */
+    void check(Write write, WriteContext context) {
+        // If other members have a key, a new one is the wrong advice. The encryption rejects that write.
+        boolean hasNoKey = !validator.encryption().isOn() && !context.stored().hasEncryptedValues();
+        List<String> names = hasNoKey ? needingKey(write, context) : List.of();
+        if (!names.isEmpty()) {
+            throw withoutKey("the secret " + PropertyName.shortened(names, name -> name));
+        }
+    }
+
+    /** @param secret what can't be stored, for the message */
+    public static RejectedWrite withoutKey(String secret) {
+        CodedReason reason = ReasonCode.SECRET_NEEDS_KEY.of(secret);
+        return RejectedWrite.of(RejectedWrite.Reason.CONFLICT, reason.withMessage(reason.message()
+                + ". To store secrets in clear text instead, set quarkus.raft-config.secrets.insecure=true"));
+    }
+}
