@@ -22,11 +22,12 @@ record DownReasons(HealthDataSource health, NodeStatus status) {
         if (health.isLeaving() && stopping() == null) {
             return "the instance is about to restart for new values";
         }
-        return switch (health.readiness()) {
+        String reason = switch (health.readiness()) {
             case LEADER -> notCurrent();
             case STATE -> withoutValues();
             case ONCE -> health.isScaledDown() || health.hasSettled() ? stopping() : notCurrent();
         };
+        return reason != null ? reason : health.admit();
     }
 
     @Nullable

@@ -31,6 +31,13 @@ public interface HealthDataSource {
     /** Whether the node has not {@linkplain #hasSettled settled}, and has seen too few pods for a majority since its start. */
     boolean isScaledDown();
 
+    /**
+     * Called if nothing else keeps the instance from being ready. Returns why it must not serve with the values that it has;
+     * after null, it stays ready whatever is stored.
+     */
+    @Nullable
+    String admit();
+
     /** Which replicated values the application gets: {@code all}, {@code none}, or those of a revision. */
     String startupValues();
 

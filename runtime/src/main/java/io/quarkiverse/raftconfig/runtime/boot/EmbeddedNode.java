@@ -55,6 +55,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private @Nullable Writer writerWithoutApplication;
     private volatile @Nullable PlanRunner plans;
     private volatile LastStartOutcome lastStart = LastStartOutcome.in(null);
+    private volatile @Nullable SecretsReadiness secrets;
     private volatile boolean stopping;
     private volatile boolean settled;
     private volatile boolean scaledDown;
@@ -259,6 +260,17 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
             settled = true;
         }
         return settled;
+    }
+
+    /** Called at the end of the start, before the health checks are served. */
+    void becomesReadyBy(SecretsReadiness readiness) {
+        secrets = readiness;
+    }
+
+    @Override
+    public @Nullable String admit() {
+        SecretsReadiness readiness = secrets;
+        return readiness == null ? null : readiness.admit();
     }
 
     void othersWereScaledAway() {

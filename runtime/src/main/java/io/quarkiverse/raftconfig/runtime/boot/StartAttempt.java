@@ -36,15 +36,15 @@ public final class StartAttempt {
         return Objects.requireNonNull(first);
     }
 
+    /** Whether the application is starting, or has failed to. */
+    boolean isOpen() {
+        return first != null;
+    }
+
     void succeeded(Executor files) {
         long revision = first().revision();
         first = null;
         files.execute(() -> lastStart.succeed(revision));
-    }
-
-    /** For a start that fails before any bean exists. */
-    void cannotUse(String storedName) {
-        invalid = List.of(storedName);
     }
 
     /**
@@ -54,7 +54,7 @@ public final class StartAttempt {
      */
     void findInvalidValues(StateWithTrial now, Supplier<DeclaredValueValidator> values) {
         StateWithTrial read = first;
-        if (read == null || !invalid.isEmpty()) {
+        if (read == null) {
             return;
         }
         try {

@@ -1,8 +1,10 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,6 +24,7 @@ import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.checks.InvalidValueFinder;
 import io.quarkiverse.raftconfig.runtime.checks.LocalApplication;
 import io.quarkiverse.raftconfig.runtime.checks.LocalRestart;
@@ -33,7 +36,6 @@ import io.quarkiverse.raftconfig.runtime.schema.DeclaredValueValidator;
 import io.quarkiverse.raftconfig.runtime.schema.HypotheticalConfig;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyDependents;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.SecretTypeCheck;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigBuildTimeConfig;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigBuilderSettings;
@@ -81,7 +83,8 @@ import io.smallrye.config.SmallRyeConfigBuilder;
  */
 public final class StartSequence {
     public record SourceParts(Schema schema, ConfigBuilderSettings builderSettings, ConfigReadTracker reads,
-            ApplicationStateProvider state, RaftConfigSource source, StartAttempt attempt, Set<String> earlyBeanClasses) {
+            ApplicationStateProvider state, RaftConfigSource source, StartAttempt attempt, Set<String> earlyBeanClasses,
+            SecretLogFilter logFilter) {
     }
 
     /** @param profiles whose stored properties the application reads; the first one wins */
@@ -100,6 +103,7 @@ public final class StartSequence {
     private volatile @Nullable ConfigParts configParts;
     private volatile @Nullable ApplicationParts applicationParts;
     private volatile @Nullable LocalRestart restart;
+    private volatile @Nullable UnreadableSecrets unreadable;
     /** Checks single values even if the configuration could not be built. Null before step 2. */
     private volatile @Nullable Function<Validator, DeclaredValueValidator> earlyChecks;
 
@@ -172,16 +176,16 @@ public final class StartSequence {
         StartAttempt attempt = new StartAttempt(node.node(), node.lastStart(), first,
                 new StartInputFinder(schema, reads, source, node.nameRules(), setup.profiles()));
         SourceParts parts = new SourceParts(schema, builderSettings, reads, state, source, attempt,
-                ArcBeans.classesOfExisting());
+                ArcBeans.classesOfExisting(),
+                new SecretLogFilter(new ReadableSecrets(node, state, first.revision())::find, attempt::isOpen));
         reporter.begin(setup.build(), first.revision());
         // Before any extension connects with a wrong password.
-        UnreadableSecrets secrets = unreadableSecrets(parts, setup.profiles(), context::getValue, context::iterateNames);
-        secrets.requireNoneOnFollower();
+        unreadableSecrets(parts, setup.profiles(), context::getValue, context::iterateNames).requireNoneOnFollower();
         ClassLoader classes = Thread.currentThread().getContextClassLoader();
         earlyChecks = validator -> new DeclaredValueValidator(schema, ConfigBuilderSettings.withConvertersOf(builder, classes),
                 builderSettings, validator, classes);
         sourceParts = parts;
-        secrets.requireDeclaredTypes(new SecretTypeCheck(schema, builder, classes), attempt::cannotUse);
+        parts.logFilter().install();
         return source;
     }
 
@@ -200,6 +204,7 @@ public final class StartSequence {
      */
     public void configIsComplete(SmallRyeConfig config, ClassLoader classes, ConfigValidator validator) {
         SourceParts parts = sourceParts();
+        parts.logFilter().install();
         RaftConfigSource source = parts.source();
         CompleteConfigChecks checks = new CompleteConfigChecks(config, source, settings, node.node());
         checks.protectReferences(node.nameRules(), parts.schema());
@@ -207,9 +212,11 @@ public final class StartSequence {
         ApplicationStateProvider state = parts.state();
         LiveValues liveValues = new LiveValues(source, state, config, parts.builderSettings(), classes, validator);
         List<String> profiles = source.profiles(config);
+        UnreadableSecrets secrets = unreadableSecrets(parts, profiles,
+                name -> source.without(() -> config.getConfigValue(name)), () -> config.getPropertyNames().iterator());
+        unreadable = secrets;
         LiveComponentRegistry components = new LiveComponentRegistry(state, profiles, node::onNotifier, liveValues,
-                new LogLevels(config, source), unreadableSecrets(parts, profiles,
-                        name -> source.without(() -> config.getConfigValue(name)), () -> config.getPropertyNames().iterator()));
+                new LogLevels(config, source), secrets);
         state.afterEachChange(after -> {
             var _ = components.update(after);
         });
@@ -273,7 +280,8 @@ public final class StartSequence {
     private LocalRestart localRestart(Executor workers) {
         OutdatedValueFinder outdated = applicationParts().usage().outdatedValueFinder();
         var application = new LocalRestart.Application(build(), restartSupport(), settings.mapping().restart().drainTime(),
-                sourceParts().attempt().first().revision(), node::isCurrent, ArcBeans::areReady,
+                sourceParts().attempt().first().revision(), node::isCurrent,
+                () -> ArcBeans.areReady() && node.admit() == null,
                 () -> outdated.find(name -> true).keySet());
         return new LocalRestart(node.node(), application, node.departure(), workers, reporter::stopsOnPurpose);
     }
@@ -304,6 +312,7 @@ public final class StartSequence {
         ApplicationStateProvider state = sourceParts().state();
         ApplicationParts parts = applicationParts();
         Executor workers = node.node().workers();
+        StateWithTrial first = sourceParts().attempt().first();
         sourceParts().attempt().succeeded(node::onFileThread);
         reporter.started();
         if (restart != null) {
@@ -317,11 +326,40 @@ public final class StartSequence {
             state.afterEachChange(outdated::changed);
             node.onNotifier(() -> outdated.changed(state.get()));
         }
+        watchUnreadableSecrets(first);
         // A member reports nothing: the others ask it.
         if (node.node() instanceof FollowerNode follower) {
             new ConditionReporter(follower, parts.reports()::condition, configParts().components(), node::later)
                     .start(state, node::onNotifier);
             workers.execute(() -> parts.checks().warmUp(node::decryptedState));
+        }
+    }
+
+    private void watchUnreadableSecrets(StateWithTrial first) {
+        UnreadableSecrets secrets = built(unreadable);
+        ApplicationStateProvider state = sourceParts().state();
+        SecretsReadiness readiness = new SecretsReadiness(!secrets.in(first).isEmpty(), () -> secrets.in(state.get()),
+                node::hasSettled, this::usesStoredValues, this::exitAfterRepair);
+        node.becomesReadyBy(readiness);
+        state.afterEachChange(changed -> readiness.update());
+        node.node().caughtUp().thenRun(() -> node.onNotifier(readiness::update));
+        readiness.update();
+    }
+
+    private CompletionStage<Boolean> usesStoredValues() {
+        LiveComponentRegistry components = configParts().components();
+        OutdatedValueFinder outdated = applicationParts().usage().outdatedValueFinder();
+        return components.catchUp().thenApplyAsync(
+                updated -> components.rejections().isEmpty() && outdated.find(name -> true).isEmpty(), node.node().workers());
+    }
+
+    /** The pause lets the write that has repaired the secret return. */
+    private void exitAfterRepair() {
+        LocalRestart local = restart;
+        if (local != null && settings.launchMode() == LaunchMode.NORMAL) {
+            Duration pause = settings.mapping().restart().drainTime();
+            RaftConfigLog.LOG.exitsAfterRepair(node.status().nodeName(), pause.toSeconds());
+            node.later(pause, () -> local.exitFor(node.node().state().revision()));
         }
     }
 
@@ -347,6 +385,9 @@ public final class StartSequence {
         }
         reporter.nodeStops();
         node.close();
+        if (hasSource()) {
+            sourceParts().logFilter().applicationHasEnded();
+        }
     }
 
     /** What live beans and settings need. */

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -26,10 +25,8 @@ import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
-import io.quarkiverse.raftconfig.runtime.schema.PropertyDeclaration;
 import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
-import io.quarkiverse.raftconfig.runtime.schema.SecretTypeCheck;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
@@ -41,7 +38,8 @@ import io.smallrye.config.SecretKeys;
 
 /**
  * The stored values that the application reads, but this node can't decrypt. Such a value must not give way to a lower source.
- * A running instance keeps its last value and reports that, and a follower does not start. Thread-safe.
+ * A running instance keeps its last value and reports that. A follower does not start, and {@link SecretsReadiness} keeps any
+ * other starting instance from becoming ready. Thread-safe.
  */
 final class UnreadableSecrets implements LiveComponent {
     private final Node node;
@@ -93,24 +91,9 @@ final class UnreadableSecrets implements LiveComponent {
         }
     }
 
-    /**
-     * @param beforeFailure gets the stored name of that secret
-     * @throws ConfigurationException without the value, if the start would fail because a secret has the wrong type
-     */
-    void requireDeclaredTypes(SecretTypeCheck types, Consumer<String> beforeFailure) {
-        StateWithTrial state = values.state().get();
-        for (Property property : state.properties().values()) {
-            String name = property.name();
-            Property stored = node.state().find(name);
-            boolean isSecret = stored != null && encryption.isSecret(stored);
-            PropertyDeclaration place = isSecret && wouldBeRead(name, state) ? types.rejecting(name, property.value()) : null;
-            if (place != null) {
-                beforeFailure.accept(name);
-                throw new ConfigurationException("The stored secret " + PropertyName.printable(name) + " of revision "
-                        + property.revision() + " is not a valid " + place.type() + ", which " + place.declaredBy()
-                        + " needs. Write a valid value.", Set.of(ParsedName.of(name).withoutProfile()));
-            }
-        }
+    /** Their stored names. */
+    Set<String> in(StateWithTrial state) {
+        return reasons(state).keySet();
     }
 
     /** By stored name, why it can't be decrypted. */

@@ -136,9 +136,14 @@ public final class LocalRestart {
         } else if (order.kind() == ExitOrder.Kind.STAY && hadLeft) {
             RaftConfigLog.LOG.restartCalledOff(name);
         } else if (order.kind() == ExitOrder.Kind.EXIT) {
-            RaftConfigLog.LOG.exitsForRestart(name, EXIT_CODE, call.revision());
-            new Thread(this::exit, "raft-config-exit").start();
+            exitFor(call.revision());
         }
+    }
+
+    /** Ends the process, so that its supervisor starts it with {@code revision}. Does not block. */
+    public void exitFor(long revision) {
+        RaftConfigLog.LOG.exitsForRestart(node.status().nodeName(), EXIT_CODE, revision);
+        new Thread(this::exit, "raft-config-exit").start();
     }
 
     /** The same orderly stop as after a signal. {@code Quarkus.asyncExit} would not end a main method of the application. */

@@ -1,0 +1,141 @@
+package io.quarkiverse.raftconfig.runtime.boot;
+
+import java.util.logging.Handler;
+import java.io.PrintStream;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.logging.Filter;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.jboss.logmanager.ExtLogRecord;
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
+import io.quarkus.bootstrap.logging.InitialConfigurator;
+import io.quarkus.runtime.LaunchMode;
+
+/**
+ * Keeps stored secrets out of the application's log (docs/design/security.md). It hides a message of SmallRye Config that shows
+ * one and, until the start has succeeded, any exception that does. Thread-safe.
+ */
+public final class SecretLogFilter implements Filter {
+    /** The messages of SmallRye Config that have a value: a failed conversion, a lookup, and an unknown word for a boolean. */
+    private static final Pattern SHOWS_VALUE = Pattern.compile("SRCFG(00039|00041|00042|01001|01008)");
+
+    /** Quarkus passes each line through this handler, to those that are configured. */
+    private final Handler root = InitialConfigurator.DELAYED_HANDLER;
+    private final Function<Predicate<String>, @Nullable String> secrets;
+    private final BooleanSupplier isStarting;
+    /** The filter that the handler had before. */
+    private volatile @Nullable Filter next;
+
+    /**
+     * @param secrets returns the name of a secret whose value passes a test; null if there is none
+     * @param isStarting whether the application is starting, or has failed to
+     */
+    SecretLogFilter(Function<Predicate<String>, @Nullable String> secrets, BooleanSupplier isStarting) {
+        this.secrets = secrets;
+        this.isStarting = isStarting;
+    }
+
+    /** Must be called again when Quarkus has set up logging, because that replaces the filter of the handler. */
+    void install() {
+        Filter present = root.getFilter();
+        // It is this filter, or one that a failed start in dev mode has left.
+        next = present instanceof SecretLogFilter installed ? installed.next : present;
+        root.setFilter(this);
+    }
+
+    /** Quarkus reports a failed start after this: in the log or, for a failure of the configuration, on the error stream. */
+    void applicationHasEnded() {
+        if (!isStarting.getAsBoolean()) {
+            root.setFilter(next);
+            return;
+        }
+        install();
+        if (LaunchMode.current() == LaunchMode.NORMAL) {
+            System.setErr(new PrintStream(System.err, true, System.err.charset()) {
+                @Override
+                public void print(@Nullable String text) {
+                    String secret = secretIn(text, true);
+                    super.print(secret == null ? text : hidden(secret));
+                }
+            });
+        }
+    }
+
+    @Override
+    public boolean isLoggable(LogRecord line) {
+        if (line instanceof ExtLogRecord extended && mayShowValue(line)) {
+            hideMessage(extended);
+        }
+        if (line.getThrown() != null) {
+            hideException(line);
+        }
+        Filter other = next;
+        return other == null || other.isLoggable(line);
+    }
+
+    /** Spares the lines of ordinary work from being formatted twice. */
+    private static boolean mayShowValue(LogRecord line) {
+        return line.getLevel().intValue() >= Level.WARNING.intValue() || "io.smallrye.config".equals(line.getLoggerName());
+    }
+
+    @SuppressWarnings("deprecation") // Its replacement, a formatter, makes the same call.
+    private void hideMessage(ExtLogRecord line) {
+        String secret = secretIn(line.getFormattedMessage(), false);
+        if (secret != null) {
+            line.setParameters(null);
+            line.setMessage(hidden(secret), ExtLogRecord.FormatStyle.NO_FORMAT);
+        }
+    }
+
+    /** The causes are dropped too, because their messages may have parts of the value. */
+    private void hideException(LogRecord line) {
+        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Throwable failure : withCauses(line.getThrown(), seen).toList().reversed()) {
+            String secret = secretIn(failure.getMessage(), isStarting.getAsBoolean());
+            if (secret != null) {
+                RuntimeException replacement = new RuntimeException(failure.getClass().getName() + ": " + hidden(secret));
+                replacement.setStackTrace(failure.getStackTrace());
+                line.setThrown(replacement);
+                return;
+            }
+        }
+    }
+
+    private static Stream<Throwable> withCauses(Throwable failure, Set<Throwable> seen) {
+        if (!seen.add(failure)) {
+            return Stream.empty();
+        }
+        return Stream.concat(Stream.of(failure),
+                Stream.concat(Stream.ofNullable(failure.getCause()), Stream.of(failure.getSuppressed()))
+                        .flatMap(cause -> withCauses(cause, seen)));
+    }
+
+    /** @param inAnyMessage whether the messages of other code count too, if they have the value as a word of its own */
+    private @Nullable String secretIn(@Nullable String text, boolean inAnyMessage) {
+        if (text == null) {
+            return null;
+        } else if (SHOWS_VALUE.matcher(text).find()) {
+            return secrets.apply(text::contains);
+        }
+        return inAnyMessage ? secrets.apply(value -> text.contains(value) && hasWord(text, value)) : null;
+    }
+
+    private static boolean hasWord(String text, String word) {
+        return Pattern.compile("(?<!\\p{Alnum})" + Pattern.quote(word) + "(?!\\p{Alnum})").matcher(text).find();
+    }
+
+    private static String hidden(String secret) {
+        return RaftConfigLog.LOG.messageHidden(PropertyName.printable(secret));
+    }
+}
