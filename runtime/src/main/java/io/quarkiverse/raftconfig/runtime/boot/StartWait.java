@@ -88,7 +88,6 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
     LastStartOutcome awaitNewerValuesIfNeeded(SecretEncryption encryption) {
         String values = settings.mapping().startup().values();
         LastStartOutcome last = LastStartOutcome.in(settings.isStartRecorded() ? settings.dataDir() : null);
-        EndedValues ended = new EndedValues(node, encryption);
         boolean usesAll = StartupValues.areAll(values);
         boolean isCurrent = false;
         if (last.failed()) {
@@ -97,11 +96,11 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
             isCurrent = awaitCurrentValues(key("startup.values") + " is a later revision than it has");
         } else if (mode == Mode.PREFER_CURRENT) {
             isCurrent = awaitCurrentValues(key("startup.mode") + " is prefer-current");
-        } else if (usesAll && !ended.names().isEmpty()) {
+        } else if (usesAll && !EndedValues.now(node, encryption).ends().isEmpty()) {
             isCurrent = awaitCurrentValues("the end of a temporary value has passed");
         }
         if (isCurrent && usesAll) {
-            awaitEnds(ended);
+            awaitEnds(EndedValues.now(node, encryption));
         }
         return last;
     }
@@ -109,11 +108,10 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
     /** The start goes on if the leader does not end them, because it may be the one that corrects a clock or a key. */
     private void awaitEnds(EndedValues ended) {
         long patienceMillis = Math.min(startupTimeoutMillis, WRITES_PER_END * node.limits().request().toMillis());
-        CompletableFuture<Void> done = ended.awaitLeader(patienceMillis);
-        List<String> atFirst = ended.names();
-        awaitOrStop(done, () -> "the leader to end the temporary value of " + PropertyName.shortened(ended.names(), it -> it),
+        awaitOrStop(ended.awaitLeader(patienceMillis),
+                () -> "the leader to end the temporary value of " + PropertyName.shortened(ended.left(), it -> it),
                 Long.MAX_VALUE);
-        List<String> left = ended.names().stream().filter(atFirst::contains).toList();
+        List<String> left = ended.left();
         if (!left.isEmpty()) {
             RaftConfigLog.LOG.startsWithEndedValues(node.status().nodeName(), PropertyName.shortened(left, it -> it));
         }

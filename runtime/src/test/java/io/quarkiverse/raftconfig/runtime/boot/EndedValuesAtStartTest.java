@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +27,8 @@ import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.PlannedTime;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
+import io.quarkiverse.raftconfig.properties.secrets.EncryptionKey;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.Backup;
 import io.quarkiverse.raftconfig.properties.state.Plans;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
@@ -109,6 +112,28 @@ class EndedValuesAtStartTest {
         assertThat(nodes.shows("a", "sale")).isTrue();
     }
 
+    @Test
+    void aLeaderThatLacksTheKeyDoesNotKeepAMemberWithTheKeyFromStarting() {
+        // given a temporary secret that has ended
+        Map<String, String> withKey = Map.of("secrets.key", "a key that only the nodes of this test have");
+        ALL.forEach(nodes::stop);
+        assertThat(nodes.startInProduction(Map.of("a", withKey, "b", withKey, "c", withKey))).isEmpty();
+        EncryptionKey key = await().atMost(ONE_MINUTE)
+                .until(() -> nodes.node("a").encryption().choose(nodes.raft("a").state()).key(), Objects::nonNull);
+        Transaction planned = planned("bank.password", null, PlannedTime.at(Instant.now().plus(SALE)));
+        stopAllUntil(store("bank.password", SecretEncryption.encrypted(planned, key, _ -> true)).at());
+
+        // when the members start without the key, and one is then repaired
+        assertThat(nodes.startInProduction(Map.of("a", LAST_KNOWN, "b", LAST_KNOWN))).isEmpty();
+        nodes.leader("a");
+        Map<String, String> repaired = new HashMap<>(withKey);
+        repaired.put("startup.timeout", "5s");
+
+        // then it starts, although the leader can't end the secret
+        assertThat(nodes.startInProduction(Map.of("c", repaired))).isEmpty();
+        assertThat(nodes.raft("c").state().visible().planOf("bank.password")).isNotNull();
+    }
+
     private EmbeddedNode follower(String port) {
         return StartSequence.startNode(TestSettings.patient(LaunchMode.TEST, Map.of("node-id", "follower", "peer.secret",
                 LocalNodes.SECRET, "follow", "127.0.0.1:" + port, "startup.mode", "last-known", "data-dir",
@@ -116,9 +141,16 @@ class EndedValuesAtStartTest {
     }
 
     private PlannedChange plan(String name, @Nullable PlannedTime at, @Nullable PlannedTime until) {
+        return store(name, planned(name, at, until));
+    }
+
+    private Transaction planned(String name, @Nullable PlannedTime at, @Nullable PlannedTime until) {
         var sale = new Transaction("test", null, UUID.randomUUID().toString(),
                 List.of(new Transaction.Change(name, "sale", Expectation.none())));
-        Transaction planned = Plans.planned(sale, at, until, nodes.raft("a").state(), false);
+        return Plans.planned(sale, at, until, nodes.raft("a").state(), false);
+    }
+
+    private PlannedChange store(String name, Transaction planned) {
         await().atMost(ONE_MINUTE).ignoreExceptions()
                 .until(() -> nodes.raft("a").propose(planned, 5_000).toCompletableFuture().get() instanceof Outcome.Applied);
         return Objects.requireNonNull(nodes.raft("a").state().visible().planOf(name));

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.it.cluster.operations;
 
-import io.restassured.http.ContentType;
 import static io.quarkiverse.raftconfig.it.cluster.fixtures.Operator.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +32,10 @@ class StartupRestoreIT {
     private static final String KEY = "QUARKUS_RAFT_CONFIG_SECRETS_KEY";
     private static final String OLD_KEY = Cluster.secret();
 
-    /** The backup has several parts, and a temporary value that has ended since. The old store begins with an empty directory, as of a Secret that does not exist. */
+    /**
+     * The backup has several parts, and two temporary values that have ended since. The old store begins with an empty
+     * directory, as of a Secret that does not exist.
+     */
     @BeforeAll
     static void takeABackup() throws IOException {
         Cluster.delete(DIRECTORY);
@@ -46,8 +48,10 @@ class StartupRestoreIT {
             Api.write(old, "seller.currency", "CHF");
             Api.write(old, "bank.password", "of the bank");
             IntStream.range(0, 10).forEach(it -> Api.write(old, "text." + it, "x".repeat(60_000)));
-            Api.at(old).queryParam("until", "5s").contentType(ContentType.TEXT).body("USD").put(Api.property("seller.currency"))
-                    .then().statusCode(200);
+            old.ask(Cluster.START_TIMEOUT, "PATCH", "/raft-config/v1/properties?until=10s",
+                    "{\"seller.currency\": \"USD\", \"bank.password\": \"for a moment\"}", "Content-Type",
+                    "application/merge-patch+json");
+            assertThat(Api.readLinearizable(old, "seller.currency")).isEqualTo("USD");
             Files.write(BACKUP, Api.at(old).get("/raft-config/v1/backup").then().statusCode(200).extract().asByteArray());
             soon().until(() -> Api.readLinearizable(old, "seller.currency").equals("CHF"));
         }
