@@ -178,7 +178,9 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     /** From now on, a member ends temporary values while it leads. */
     void endTemporaryValues(Supplier<Writer> writer) {
         if (node instanceof MemberNode member) {
-            plans = PlanRunner.start(this, member, writer);
+            PlanRunner runner = new PlanRunner(member, resources.loop(), encryption, this::stopping, writer);
+            plans = runner;
+            runner.start();
         }
     }
 

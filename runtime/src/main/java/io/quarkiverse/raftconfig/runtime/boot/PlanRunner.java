@@ -1,8 +1,8 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
-import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.node.MemberNode;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.NodeListener;
+import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
@@ -21,34 +22,35 @@ import io.quarkiverse.raftconfig.writes.steps.Writer;
  * that. Other changes begin only afterwards, because the application must check them. Thread-safe.
  */
 final class PlanRunner implements NodeListener {
-    private static final Duration POLL = Duration.ofMillis(50);
+    private static final long POLL_MILLIS = 50;
 
-    private final EmbeddedNode node;
     private final MemberNode member;
+    private final NodeEventLoop loop;
+    private final BooleanSupplier isStopping;
     private final CompletableFuture<Void> caughtUp;
     private final DuePlans due;
     private volatile Supplier<Writer> writer;
     /** Taken from the event about a new leader, because the status changes a moment later. */
     private volatile @Nullable Boolean isLeader;
 
-    private PlanRunner(EmbeddedNode node, MemberNode member, Supplier<Writer> writer) {
-        this.node = node;
+    /** @param writer needs no application */
+    PlanRunner(MemberNode member, NodeEventLoop loop, SecretEncryption encryption, BooleanSupplier isStopping,
+            Supplier<Writer> writer) {
         this.member = member;
+        this.loop = loop;
+        this.isStopping = isStopping;
         this.writer = writer;
         this.caughtUp = member.caughtUp().toCompletableFuture();
         // A stop concerns all plans from before it, so it counts only when this node has applied them.
-        this.due = new DuePlans(member::state, this::leads, () -> this.writer.get(), node.encryption(), member.clock()::read,
+        this.due = new DuePlans(member::state, this::leads, () -> this.writer.get(), encryption, member.clock()::read,
                 () -> caughtUp.isDone() ? member.stops() : 0,
-                (delay, task) -> node.later(delay, () -> member.workers().execute(task)));
+                (delay, task) -> loop.schedule(delay.toMillis(), () -> member.workers().execute(task)));
     }
 
-    /** @param writer needs no application */
-    static PlanRunner start(EmbeddedNode node, MemberNode member, Supplier<Writer> writer) {
-        PlanRunner runner = new PlanRunner(node, member, writer);
-        runner.due.holdBegins(true);
-        member.addListener(runner);
-        runner.checkWhenTimeIsKnown();
-        return runner;
+    void start() {
+        due.holdBegins(true);
+        member.addListener(this);
+        checkWhenTimeIsKnown();
     }
 
     /** @param checkingWriter has the checks of the application */
@@ -75,7 +77,7 @@ final class PlanRunner implements NodeListener {
         if (!leads()) {
             return;
         }
-        NodeEventLoop.unlessStopped(() -> node.later(POLL, () -> {
+        NodeEventLoop.unlessStopped(() -> loop.schedule(POLL_MILLIS, () -> {
             if (caughtUp.isDone() && member.clock().knowsLogTime()) {
                 member.workers().execute(due::changed);
             } else {
@@ -85,6 +87,7 @@ final class PlanRunner implements NodeListener {
     }
 
     private boolean leads() {
-        return !node.stopping() && Objects.requireNonNullElseGet(isLeader, () -> member.status().role() == Role.LEADER);
+        return !isStopping.getAsBoolean()
+                && Objects.requireNonNullElseGet(isLeader, () -> member.status().role() == Role.LEADER);
     }
 }
