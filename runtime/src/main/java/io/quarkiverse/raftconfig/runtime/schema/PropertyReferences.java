@@ -101,11 +101,11 @@ public final class PropertyReferences {
 
     private static Set<String> referenced(String name, SmallRyeConfig config, Schema schema) {
         String text = config.getConfigValue(name).getValue();
-        if (text == null || !text.contains("${")) {
-            return Set.of();
+        Set<String> names = new HashSet<>();
+        if (text != null && text.contains("${")) {
+            names.addAll(in(text, config::getConfigValue));
+            names.addAll(new PropertyReferences(config::getConfigValue, () -> known(config, schema)).of(text));
         }
-        Set<String> names = new HashSet<>(in(text, config::getConfigValue));
-        names.addAll(new PropertyReferences(config::getConfigValue, () -> known(config, schema)).of(text));
         return names;
     }
 
