@@ -15,6 +15,7 @@ import io.quarkiverse.raftconfig.RaftConfigException;
 import io.quarkiverse.raftconfig.WriteOptions;
 import io.quarkiverse.raftconfig.cluster.ports.RejectedValues;
 import io.quarkiverse.raftconfig.fleet.checks.model.PropertyUsage;
+import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
@@ -79,7 +80,10 @@ public class DevUiProperties {
     }
 
     public Outcome put(String name, String value) {
-        return write(() -> store.put(name, value, OPTIONS));
+        // The page can't ask whether a password is secret, and only the developer reads this store.
+        boolean isReadable = EmbeddedPasswords.areIn(value)
+                && !embedded.encryption().hiddenIn(embedded.node().state()).concern(name);
+        return write(() -> store.put(name, value, isReadable ? OPTIONS.withSecret(false) : OPTIONS));
     }
 
     public Outcome remove(String name) {

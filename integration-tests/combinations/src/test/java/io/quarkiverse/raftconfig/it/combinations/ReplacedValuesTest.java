@@ -139,7 +139,8 @@ class ReplacedValuesTest {
 
         for (int guess : List.of(41, 42)) {
             assertThat(replaced(json(put("%orders.shop.url", "https://shop:" + guess + "@bank").query("dryRun", true)
-                    .query("unknown", "accept").query("secret", false)))).containsExactly("orders masked " + MOUNTED + " override");
+                    .query("unknown", "accept").query("secret", false))))
+                    .containsExactly("orders masked " + MOUNTED + " override");
             assertThat(replaced(json(put("%orders.shop.limit", guess).query("dryRun", true))))
                     .containsExactly("orders masked " + MOUNTED + " override");
         }

@@ -113,6 +113,10 @@ class DevUiPageTest {
             assertThat(row(name)).containsEntry("hidden", true).containsEntry("source", "stored");
         }
         assertThat(call("list", Map.of()).encode()).doesNotContain("hidden-");
+
+        // but a password in a URL needs no further step here
+        assertThat(put("bank.archive", "postgres://ann:pw@db")).containsEntry("changed", true);
+        call("remove", Map.of("name", "bank.archive"));
     }
 
     private static void warnsThatAnEditHasNoEffect() throws Exception {
