@@ -1,13 +1,14 @@
 package io.quarkiverse.raftconfig.it.console;
 
-import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.Page;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
