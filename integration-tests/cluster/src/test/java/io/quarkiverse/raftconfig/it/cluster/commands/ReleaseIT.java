@@ -203,7 +203,8 @@ class ReleaseIT {
         assertThat(HOME.resolve("stored.properties")).doesNotExist();
         run("cancel shop.discount-percent");
 
-        String printed = soon().until(() -> SHELL.run("raft-config " + export), it -> !it.output().contains("Finish the release"))
+        String printed = soon()
+                .until(() -> SHELL.run("raft-config " + export), it -> !it.output().contains("Finish the release"))
                 .success();
 
         assertThat(printed).contains("quarkus.config.locations");

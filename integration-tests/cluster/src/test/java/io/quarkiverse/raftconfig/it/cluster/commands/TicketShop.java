@@ -66,7 +66,10 @@ final class TicketShop implements AutoCloseable {
     }
 
     void useDependencies(String dependencies) throws IOException {
-        NewProject.writeBuild(directory, "tix", dependencies + YAML);
+        // The sample has Quarkus REST already, and Maven rejects a duplicate.
+        String others = dependencies
+                .replaceAll("<dependency>\\s*\\S+\\s*<artifactId>quarkus-rest</artifactId>\\s*</dependency>", "");
+        NewProject.writeBuild(directory, "tix", others + YAML);
     }
 
     /**

@@ -317,7 +317,8 @@ class TutorialsIT {
         soon().until(() -> terminal.run(set), it -> it.exitCode() == 0);
 
         // then there is no file, because the variable would win against it, and a stop without a port would fail the start
-        assertThat(terminal.run(export).failure(1)).contains("! quarkus.datasource.password is set in EnvConfigSource", "! freight.stops[0].note")
+        assertThat(terminal.run(export).failure(1))
+                .contains("! quarkus.datasource.password is set in EnvConfigSource", "! freight.stops[0].note")
                 .doesNotContain("locked", "of-b", "surcharge");
         assertThat(freight.directory().resolve("src/main/resources/META-INF")).doesNotExist();
 
