@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.it.cluster.Replica;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.LongLimits;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.ThreeReplicas;
+import io.restassured.http.ContentType;
 
 /** A new store gets its backup before any application reads a value. */
 @Tag("processes")
@@ -48,10 +49,9 @@ class StartupRestoreIT {
             Api.write(old, "seller.currency", "CHF");
             Api.write(old, "bank.password", "of the bank");
             IntStream.range(0, 10).forEach(it -> Api.write(old, "text." + it, "x".repeat(60_000)));
-            old.ask(Cluster.START_TIMEOUT, "PATCH", "/raft-config/v1/properties?until=10s",
-                    "{\"seller.currency\": \"USD\", \"bank.password\": \"for a moment\"}", "Content-Type",
-                    "application/merge-patch+json");
-            assertThat(Api.readLinearizable(old, "seller.currency")).isEqualTo("USD");
+            Map.of("seller.currency", "USD", "bank.password", "for a moment")
+                    .forEach((name, value) -> Api.at(old).queryParam("until", "10s").header("If-Match", "*")
+                            .contentType(ContentType.TEXT).body(value).put(Api.property(name)).then().statusCode(200));
             Files.write(BACKUP, Api.at(old).get("/raft-config/v1/backup").then().statusCode(200).extract().asByteArray());
             soon().until(() -> Api.readLinearizable(old, "seller.currency").equals("CHF"));
         }
@@ -78,7 +78,8 @@ class StartupRestoreIT {
                 assertThat(it.get("/shop/config").body()).contains("CHF");
                 assertThat(it.status().json().path("restartPending").asInt()).isZero();
             });
-            assertThat(cluster.logTails(200)).containsOnlyOnce("RAFTCFG01265");
+            assertThat(cluster.logTails(200)).containsOnlyOnce("RAFTCFG01265").doesNotContain("RAFTCFG01272");
+            assertThat(last.get("/raft-config/v1/plans").body()).doesNotContain("bank.password");
 
             // when a member starts again after a write, then that write stays
             Api.write(last, "seller.currency", "GBP");
