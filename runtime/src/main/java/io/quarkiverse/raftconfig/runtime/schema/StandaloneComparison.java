@@ -146,7 +146,7 @@ final class StandaloneComparison {
         return StreamSupport.stream(config.getConfigSources().spliterator(), false)
                 .flatMap(source -> forms.stream().flatMap(it -> Stream.ofNullable(source.getValue(it))))
                 .filter(text -> text.contains("${")).flatMap(text -> PropertyReferences.in(text, this::value).stream())
-                .filter(file.stored()::containsKey)
+                .filter(it -> file.stored().containsKey(it))
                 .anyMatch(it -> !Objects.equals(withFile(() -> value(it)).getValue(),
                         hypothetical.showing(HypotheticalState.EMPTY, () -> value(it)).getValue()));
     }
