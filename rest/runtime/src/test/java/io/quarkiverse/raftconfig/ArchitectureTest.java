@@ -258,7 +258,7 @@ class ArchitectureTest {
                 "cluster.disk..", "cluster.wire..", "properties.secrets", "writes..",
                 "writes.call", "runtime.source", "runtime.schema", "runtime.usage", "runtime.live",
                 "runtime.checks", "health", "tool");
-        arrows.put(".runtime.boot", wiring);
+        arrows.put(".runtime.boot", with(wiring, "org.jboss.logmanager.."));
         arrows.put(".runtime.telemetry", and(wiring, "runtime.boot"));
         arrows.put(".runtime", and(wiring, "runtime.boot", "runtime.telemetry", "runtime.trial"));
         // Everything that uses the state may use its commands, and catch the exception for wrong bytes.
