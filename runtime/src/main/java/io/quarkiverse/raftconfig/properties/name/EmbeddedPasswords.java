@@ -19,7 +19,12 @@ public final class EmbeddedPasswords {
     }
 
     public static boolean areIn(String value) {
-        return startAfterUser(value) >= 0 || (value.indexOf('=') >= 0 && PARAMETER.matcher(value).find());
+        return startAfterUser(value) >= 0 || (mayHaveParameter(value) && PARAMETER.matcher(value).find());
+    }
+
+    /** Spares most values the pattern. */
+    private static boolean mayHaveParameter(String value) {
+        return value.indexOf('=') >= 0 || value.indexOf('_') >= 0;
     }
 
     /** The same value with one word in place of each password. A parser accepts it if it accepts the rest. */

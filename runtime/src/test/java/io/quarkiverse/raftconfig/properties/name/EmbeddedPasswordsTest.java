@@ -24,6 +24,7 @@ class EmbeddedPasswordsTest {
             "jdbc:db2://db:50000/shop:password=X; | jdbc:db2://db:50000/shop:password=secret;",
             "jdbc:mysql://(host=db,password=X)/shop | jdbc:mysql://(host=db,password=secret)/shop",
             "jdbc:oracle:thin:ann/X@//db:1521/shop | jdbc:oracle:thin:ann/secret@//db:1521/shop",
+            "AWS_SESSION_TOKEN:X | AWS_SESSION_TOKEN:secret",
             "https://otel:4317/v1?api_key=X | https://otel:4317/v1?api_key=secret" })
     void aPasswordIsFoundAndReplaced(String value, String replaced) {
         assertThat(EmbeddedPasswords.areIn(value)).isTrue();
