@@ -80,7 +80,7 @@ final class StartupRestore {
      */
     void restoreIfStoreIsEmpty(boolean isInUse) {
         Content content = content();
-        boolean expectsFile = content == Content.PRESENT || content == Content.MISSING_FILE;
+        boolean expectsFile = content != Content.NO_BACKUP && content != Content.EMPTY_DIRECTORY;
         boolean isRestored = node.state().isFresh() && (expectsFile || !isInUse) && awaitChoice(content);
         offers.offer(BackupOffer.SETTLED);
         if (location != null && !isRestored) {

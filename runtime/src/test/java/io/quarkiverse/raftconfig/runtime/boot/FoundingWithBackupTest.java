@@ -120,6 +120,10 @@ class FoundingWithBackupTest {
 
     @Test
     void aFileInASubdirectoryFailsTheStartEvenIfTheBackupIsOptional() throws IOException {
+        // given a store on which an application has started, but without values
+        assertThat(startAlone(NOTHING)).isEmpty();
+        nodes.node("a").lastStart().succeed(0);
+        nodes.stop("a");
         backup("empty/nightly/shop.backup", STORE, 2);
 
         assertThat(startAlone(impatient(optional(empty))))
