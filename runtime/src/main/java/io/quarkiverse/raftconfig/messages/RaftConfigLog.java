@@ -349,8 +349,8 @@ public interface RaftConfigLog extends BasicLogger {
             + "process exits in %d s (quarkus.raft-config.restart.drain-time). Start it again, unless a supervisor does that.")
     void exitsAfterRepair(String nodeId, long seconds);
 
-    @Message(id = 5339, value = "A message is hidden, because it contains the stored secret %s. The application probably "
-            + "can't convert that value. Write a valid one.")
+    @Message(id = 5339, value = "A message is hidden, because it contains the text of the stored secret %s. If the "
+            + "application can't convert that secret, write a valid value. If it is a common word, choose another one.")
     String messageHidden(String name);
 
     @LogMessage(level = Logger.Level.WARN)

@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
+import java.util.stream.Collectors;
+import java.util.List;
 import java.util.logging.Handler;
 import java.io.PrintStream;
 import java.util.Collections;
@@ -98,13 +100,14 @@ public final class SecretLogFilter implements Filter {
         }
     }
 
-    /** The causes are dropped too, because their messages may have parts of the value. */
+    /** The messages of all causes are dropped, because they may have parts of the value. Their classes stay. */
     private void hideException(LogRecord line) {
-        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Throwable failure : withCauses(line.getThrown(), seen).toList().reversed()) {
+        List<Throwable> failures = withCauses(line.getThrown(), Collections.newSetFromMap(new IdentityHashMap<>())).toList();
+        for (Throwable failure : failures.reversed()) {
             String secret = secretIn(failure.getMessage(), isStarting.getAsBoolean());
             if (secret != null) {
-                RuntimeException replacement = new RuntimeException(failure.getClass().getName() + ": " + hidden(secret));
+                String classes = failures.stream().map(it -> it.getClass().getName()).collect(Collectors.joining(", "));
+                RuntimeException replacement = new RuntimeException(hidden(secret) + " The exceptions were: " + classes);
                 replacement.setStackTrace(failure.getStackTrace());
                 line.setThrown(replacement);
                 return;
