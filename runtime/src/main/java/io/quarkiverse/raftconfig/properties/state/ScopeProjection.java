@@ -141,8 +141,8 @@ public final class ScopeProjection {
 
     /**
      * Whether {@code revision} makes a shared name secret that the holders may then not read, and {@code history} has a
-     * readable
-     * value of it. That value can't be replaced, because a holder that reconnects compares its state with the history.
+     * readable value of it. That value can't be replaced, because a holder that reconnects compares its state with the
+     * history.
      */
     private boolean withholdsReadable(Revision revision, History history) {
         Set<String> withheld = revision.changes().stream().flatMap(it -> Stream.ofNullable(it.after()))

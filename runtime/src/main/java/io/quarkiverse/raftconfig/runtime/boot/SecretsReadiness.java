@@ -80,7 +80,7 @@ final class SecretsReadiness {
         }
     }
 
-    /** Called if nothing else keeps the instance from being ready. Returns why it is not; after null, it stays ready. */
+    /** Called if nothing else keeps the instance from being ready. Returns the reason for staying unready, or null for good. */
     synchronized @Nullable String admit() {
         update();
         if (phase == Phase.STARTING || phase == Phase.RUNNING) {

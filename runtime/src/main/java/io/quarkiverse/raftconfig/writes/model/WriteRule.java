@@ -39,7 +39,7 @@ public enum WriteRule {
     /** The caller may write the properties that the write turns out to change. */
     RIGHTS(Stage.BEFORE_READ),
 
-    /** This member would not lose a new value. */
+    /** A new value needs a member whose data outlasts its process, and that is not one of several separate stores. */
     DURABLE(Stage.AFTER_READ),
     /** In production, a name becomes a stored secret only with a key. */
     NEW_SECRETS(Stage.AFTER_READ),
