@@ -170,7 +170,8 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
             return Durability.DURABLE;
         }
         return new Durability(dataDir != null && mapping.dataDir().isEmpty() ? dataDir.toAbsolutePath() : null,
-                namesNoPeersInProduction() ? SignsOfReplicas.find(configured, System.getenv()) : null);
+                namesNoPeersInProduction() ? SignsOfReplicas.find(configured, System.getenv()) : null,
+                pods == null && members.size() > 1);
     }
 
     private boolean isMemberInProduction() {

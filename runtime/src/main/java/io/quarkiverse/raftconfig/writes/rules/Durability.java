@@ -23,10 +23,14 @@ import io.quarkiverse.raftconfig.writes.model.WritePolicy;
  * @param defaultDirectory where the data is because {@code data-dir} is not set; otherwise null
  * @param signOfReplicas why the application seems to have other replicas, although the settings name no peers; null if it does
  *        not
+ * @param listsOthers whether {@code members} has other nodes. That does not unite nodes that have run alone before
  */
-public record Durability(@Nullable Path defaultDirectory, @Nullable String signOfReplicas) {
+public record Durability(@Nullable Path defaultDirectory, @Nullable String signOfReplicas, boolean listsOthers) {
 
-    public static final Durability DURABLE = new Durability(null, null);
+    public static final Durability DURABLE = new Durability(null, null, false);
+
+    /** The first entry of a log has the members that have founded the cluster. */
+    private static final long FOUNDING_INDEX = 1;
 
     /** For each setting that is missing: the consequence, and what to do. */
     public List<String> missingSettings(NodeStatus status) {
@@ -35,10 +39,19 @@ public record Durability(@Nullable Path defaultDirectory, @Nullable String signO
             missing.add("quarkus.raft-config.data-dir is not set, so a start in another directory would have an empty store. "
                     + "Stop the node, move " + defaultDirectory + " to a persistent disk, and set data-dir to the new path");
         }
-        if (signOfReplicas != null && status instanceof MemberStatus member && member.membership().replicas().size() == 1) {
+        if (!(status instanceof MemberStatus member) || member.membership().replicas().size() != 1) {
+            return missing;
+        }
+        String name = status.nodeName();
+        if (signOfReplicas != null) {
             missing.add("quarkus.raft-config.members is not set, but " + signOfReplicas + ", so each replica is a separate "
                     + "store. List the members, run a StatefulSet, or follow a store. If this node is the only one, confirm "
-                    + "that with quarkus.raft-config.members=" + status.nodeName() + "=localhost:7420");
+                    + "that with quarkus.raft-config.node-id=" + name + " and quarkus.raft-config.members=" + name
+                    + "=localhost:7420");
+        } else if (listsOthers && member.membershipIndex() == FOUNDING_INDEX) {
+            missing.add("quarkus.raft-config.members lists other nodes, but this node has run alone, and is still a separate "
+                    + "store. To keep its values, start the others with empty data directories, and add them with PUT /members. "
+                    + "Otherwise empty the data directories of all nodes, and start them together");
         }
         return missing;
     }
@@ -67,8 +80,9 @@ public record Durability(@Nullable Path defaultDirectory, @Nullable String signO
                 || write.kind().policy() == WritePolicy.ROLLBACK;
     }
 
+    /** A secret always counts as new, because the answer must not confirm a guess. */
     private static boolean isNewValue(Change change, WriteContext context) {
         Property stored = context.stored().find(change.name());
-        return change.value() != null && (stored == null || !stored.value().equals(change.value()));
+        return change.value() != null && (stored == null || context.encryption().isSecret(stored) || !stored.value().equals(change.value()));
     }
 }

@@ -115,17 +115,22 @@ class UnsafeSetupTest {
             status(replica).body("missingSettings", hasItem(advice));
         }
 
-        // when the next pod has the setting of that message, then it accepts the value
+        // when the next pod has the settings of that message, then it accepts the value
         try (Replica replica = run(Map.of(DATA_DIR, "node", "HOSTNAME", "shop-7d9f8b6c54-bbbbb", "KUBERNETES_SERVICE_HOST",
-                "127.0.0.1", "QUARKUS_RAFT_CONFIG_MEMBERS", POD + "=localhost:7420"))) {
+                "127.0.0.1", "QUARKUS_RAFT_CONFIG_NODE_ID", POD, "QUARKUS_RAFT_CONFIG_MEMBERS", POD + "=localhost:7420"))) {
             put(replica, "greeting", "one").statusCode(201);
         }
     }
 
     @Test
-    void aNameAloneIsNoSignOfOtherReplicas() {
+    void aNameIsNoSignOfOtherReplicasButAListIsThatComesTooLate() {
         try (Replica replica = run(Map.of(DATA_DIR, "node", "QUARKUS_RAFT_CONFIG_NODE_ID", "shop-2"))) {
             put(replica, "greeting", "one").statusCode(201);
+        }
+        try (Replica replica = run(Map.of(DATA_DIR, "node", "QUARKUS_RAFT_CONFIG_PEER_INSECURE", "true",
+                "QUARKUS_RAFT_CONFIG_PEER_HOST", "127.0.0.1", "QUARKUS_RAFT_CONFIG_PEER_PORT", "0",
+                "QUARKUS_RAFT_CONFIG_MEMBERS", "shop-1=127.0.0.1:1,shop-2=127.0.0.1:2"))) {
+            put(replica, "greeting", "two").statusCode(409).body("detail", containsString("has run alone"));
         }
     }
 
@@ -164,6 +169,10 @@ class UnsafeSetupTest {
         try (Replica replica = run(Map.of())) {
             replica.request().contentType("application/octet-stream").body(backup).post(API + "restore").then().statusCode(200);
             assertValue(replica, "db.password", "first");
+
+            // whose answer does not confirm a guess
+            replica.request().header("If-Match", "*").contentType("text/plain").body("first")
+                    .put(API + "properties/db.password?dryRun=true").then().statusCode(409);
         }
     }
 
