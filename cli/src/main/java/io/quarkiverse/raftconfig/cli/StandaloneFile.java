@@ -93,8 +93,8 @@ record StandaloneFile(Json content) {
 
     void save(Path file) {
         try {
+            requireNothingToLose(file);
             if (file.endsWith(RESOURCE)) {
-                requireNothingToLose(file);
                 Files.createDirectories(file.getParent());
             }
             Files.writeString(file, text());
@@ -103,7 +103,7 @@ record StandaloneFile(Json content) {
         }
     }
 
-    /** The project may have that resource already, with its own properties or with the export of another deployment. */
+    /** The project may have that file already, with its own properties or with the export of another deployment. */
     private void requireNothingToLose(Path file) throws IOException {
         String profile = "%" + content.text("profile") + ".";
         List<String> lines = Files.exists(file) ? Files.readAllLines(file, StandardCharsets.ISO_8859_1) : List.of();

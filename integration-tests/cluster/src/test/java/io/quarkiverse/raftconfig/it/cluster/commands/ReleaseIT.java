@@ -227,6 +227,8 @@ class ReleaseIT {
         Files.writeString(resource, "shop.banner=Mine\n");
         assertThat(run("export --standalone", 1)).contains("has other properties");
         assertThat(resource).hasContent("shop.banner=Mine");
+        Files.writeString(HOME.resolve("mine.properties"), "shop.banner=Mine\n");
+        assertThat(run("export mine.properties --standalone", 1)).contains("has other properties");
     }
 
     private static String run(String command) {
