@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -338,12 +339,19 @@ public final class StartSequence {
     private void watchUnreadableSecrets(StateWithTrial first) {
         UnreadableSecrets secrets = built(unreadable);
         ApplicationStateProvider state = sourceParts().state();
-        SecretsReadiness readiness = new SecretsReadiness(!secrets.in(first).isEmpty(), () -> secrets.in(state.get()),
+        SecretsReadiness readiness = new SecretsReadiness(!secrets.in(first, this::isOwn).isEmpty(),
+                () -> secrets.in(state.get(), this::isOwn),
                 node::hasSettled, this::usesStoredValues, this::exitAfterRepair);
         node.becomesReadyBy(readiness);
         state.afterEachChange(changed -> readiness.update());
         node.node().caughtUp().thenRun(() -> node.onNotifier(readiness::update));
         readiness.update();
+    }
+
+    /** A store without followers has only the properties of this application. */
+    private boolean isOwn(String name) {
+        boolean isShared = settings.isFollower() || settings.followersPort().isPresent();
+        return !isShared || settings.application().filter(it -> it.equals(ParsedName.of(name).profile())).isPresent();
     }
 
     private CompletionStage<Boolean> usesStoredValues() {

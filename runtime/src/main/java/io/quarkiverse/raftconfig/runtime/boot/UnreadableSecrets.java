@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
+import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -91,13 +92,21 @@ final class UnreadableSecrets implements LiveComponent {
         }
     }
 
-    /** Their stored names. */
-    Set<String> in(StateWithTrial state) {
-        return reasons(state).keySet();
+    /**
+     * Their stored names.
+     *
+     * @param isOwn whether no other application can be meant by a name. Code may look such a secret up at any time
+     */
+    Set<String> in(StateWithTrial state, Predicate<String> isOwn) {
+        return reasons(state, isOwn).keySet();
+    }
+
+    private SortedMap<String, String> reasons(StateWithTrial state) {
+        return reasons(state, name -> false);
     }
 
     /** By stored name, why it can't be decrypted. */
-    private SortedMap<String, String> reasons(StateWithTrial state) {
+    private SortedMap<String, String> reasons(StateWithTrial state, Predicate<String> isOwn) {
         SortedMap<String, String> reasons = new TreeMap<>();
         if (state.committed().unreadable().isEmpty() && pinned.isEmpty()) {
             return reasons;
@@ -105,13 +114,13 @@ final class UnreadableSecrets implements LiveComponent {
         Stream.concat(
                 state.committed().unreadable().stream().flatMap(name -> Stream.ofNullable(node.state().find(name))),
                 pinned.stream().filter(it -> RecordKind.isProperty(it.name()) && state.find(it.name()) == null))
-                .filter(it -> wouldBeRead(it.name(), state))
+                .filter(it -> wouldBeRead(it.name(), state, isOwn))
                 .forEach(it -> reasons.put(it.name(), encryption.whyUnreadable(it.value())));
         return reasons;
     }
 
-    /** Code may read any name later, but only one that is declared, deployed or referred to can get a wrong value. */
-    private boolean wouldBeRead(String name, StateWithTrial state) {
+    /** A name that other applications may read counts only if this one declares, deploys, has read or refers to it. */
+    private boolean wouldBeRead(String name, StateWithTrial state, Predicate<String> isOwn) {
         String profile = ParsedName.of(name).profile();
         String plain = ParsedName.of(name).withoutProfile();
         boolean isOverridden = profiles.stream().takeWhile(it -> !it.equals(profile))
@@ -123,7 +132,7 @@ final class UnreadableSecrets implements LiveComponent {
         if (deployed != null && deployed.getValue() != null) {
             return deployed.getConfigSourceOrdinal() <= ordinal;
         }
-        return !schema.declarationsOf(plain).isEmpty() || reads.names().contains(plain) || isReferredTo(plain, state);
+        return isOwn.test(name) || !schema.declarationsOf(plain).isEmpty() || reads.names().contains(plain) || isReferredTo(plain, state);
     }
 
     private @Nullable ConfigValue deployed(String name) {

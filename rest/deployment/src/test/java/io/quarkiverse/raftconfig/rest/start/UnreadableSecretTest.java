@@ -81,16 +81,18 @@ class UnreadableSecretTest {
 
     @Test
     void becomesReadyWhenItUsesTheRightValuesAfterTheRepair() {
-        // given a lost key. No code reads the last secret
-        store("live.api-key", "kept.api-key", "unused.api-key");
+        // given a lost key. Code may look the second secret up at any time, and the last is for another application
+        store("live.api-key", "looked-up.api-key", "kept.api-key", "%billing.api-key");
         try (Replica replica = run(NEW_KEY)) {
 
-            // when one secret is stored again, then the other still counts
+            // when one secret is stored again, then the others still count
             replace(replica, "live.api-key");
             readiness(replica).statusCode(503).body("checks[0].data.reason", containsString("kept.api-key"));
-
-            // when that one is removed, then the deployed value is the right one
             replica.request().header("If-Match", "*").delete(PROPERTIES + "kept.api-key").then().statusCode(200);
+            readiness(replica).statusCode(503).body("checks[0].data.reason", containsString("looked-up.api-key"));
+
+            // when none is left, then it is ready. For the removed secret, the deployed value is the right one
+            replace(replica, "looked-up.api-key");
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> readiness(replica).statusCode(200));
             assertKeys(replica, "test key, replaced");
         }
