@@ -89,7 +89,8 @@ final class SecretsReadiness {
         } else if (phase == Phase.LACKING) {
             return "the application uses other values in place of these stored secrets, which this node can't decrypt: "
                     + PropertyName.shortened(new TreeSet<>(unreadable.get()), name -> name)
-                    + ". Restart it with their quarkus.raft-config.secrets.key, or store them again";
+                    + ". Restart it with their quarkus.raft-config.secrets.key. If that is lost, give all members a new key, "
+                    + "and store the secrets again";
         }
         return "the application has started without a stored secret, and "
                 + (phase == Phase.EXITING ? "must restart to use it" : "is about to get it");
