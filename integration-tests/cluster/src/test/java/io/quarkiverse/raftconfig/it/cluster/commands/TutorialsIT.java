@@ -145,7 +145,7 @@ class TutorialsIT {
     @Order(5)
     void theClientInANewProject(@TempDir Path directory) throws Exception {
         Path project = NewProject.write(directory.resolve("shop"), "quarkus-raft-config-client", "");
-        String port = Objects.requireNonNull(ports.get("8080"));
+        String port = Objects.requireNonNull(Objects.requireNonNull(ports.get("8080")));
         String price = "curl -s localhost:" + port + "/price";
         String jar = "java -jar target/quarkus-app/quarkus-run.jar";
         try (Terminal terminal = new Terminal(project, transcript("client"), environment(onLoopback()))) {
@@ -266,8 +266,8 @@ class TutorialsIT {
                     export QUARKUS_RAFT_CONFIG_DATA_DIR=data QUARKUS_RAFT_CONFIG_SECRETS_KEY=%s
                     export QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD=of-admin RAFT_CONFIG_USER=admin RAFT_CONFIG_PASSWORD=of-admin
                     export RAFT_CONFIG_STORE=http://127.0.0.1:%s
-                    """.formatted(Cluster.secret(), ports.get("8080"))).success();
-            leaveTheStore(new FreightService(directory, terminal, ports.get("8080")), "quarkus-raft-config-embedded", "");
+                    """.formatted(Cluster.secret(), Objects.requireNonNull(ports.get("8080")))).success();
+            leaveTheStore(new FreightService(directory, terminal, Objects.requireNonNull(ports.get("8080"))), "quarkus-raft-config-embedded", "");
         }
     }
 
@@ -283,7 +283,7 @@ class TutorialsIT {
                     .replace("--app orders", "--app freight --profile staging")).success();
             // The own properties of the service replace the shared ones.
             terminal.run("raft-config set tax.percent 16 --and 'freight.ports[2]=Gdansk' --accept unknown").success();
-            leaveTheStore(new FreightService(directory, terminal, ports.get("8080")), "quarkus-raft-config-client",
+            leaveTheStore(new FreightService(directory, terminal, Objects.requireNonNull(ports.get("8080"))), "quarkus-raft-config-client",
                     " --app freight");
         }
     }

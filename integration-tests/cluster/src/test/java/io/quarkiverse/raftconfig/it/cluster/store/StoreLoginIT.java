@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.oneOf;
 import static org.hamcrest.Matchers.startsWith;
 import static org.hamcrest.Matchers.startsWithIgnoringCase;
 
+import java.util.Objects;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -53,9 +54,9 @@ class StoreLoginIT {
             Map<String, String> passwords = Map.of("admin", "Xy$$42", "olga", "Xy$$43\\$-${shop.banner}", "sam",
                     "Xy${hunter2::hunter3}${", "tom", "Xy${hunter2::hunter3}${shop.banner}${");
             store.set(ADMIN_PASSWORD, "Xy$$42");
-            store.set("QUARKUS_SECURITY_USERS_EMBEDDED_USERS_TOM", passwords.get("tom"));
-            store.set("OLGA_PASSWORD", passwords.get("olga"));
-            store.set("SAM_PASSWORD", passwords.get("sam"));
+            store.set("QUARKUS_SECURITY_USERS_EMBEDDED_USERS_TOM", Objects.requireNonNull(passwords.get("tom")));
+            store.set("OLGA_PASSWORD", Objects.requireNonNull(passwords.get("olga")));
+            store.set("SAM_PASSWORD", Objects.requireNonNull(passwords.get("sam")));
             store.writeFile("config/application.properties", """
                     quarkus.security.users.embedded.users.olga=${OLGA_PASSWORD}
                     quarkus.security.users.embedded.users.sam=${SAM_PASSWORD}
