@@ -1,19 +1,19 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.logging.Handler;
 import java.io.PrintStream;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.logging.Filter;
+import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jboss.logmanager.ExtLogRecord;

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
-import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
@@ -25,6 +24,7 @@ import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
+import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.checks.InvalidValueFinder;
 import io.quarkiverse.raftconfig.runtime.checks.LocalApplication;

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
-import java.util.function.Predicate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
@@ -11,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -132,7 +132,8 @@ final class UnreadableSecrets implements LiveComponent {
         if (deployed != null && deployed.getValue() != null) {
             return deployed.getConfigSourceOrdinal() <= ordinal;
         }
-        return isOwn.test(name) || !schema.declarationsOf(plain).isEmpty() || reads.names().contains(plain) || isReferredTo(plain, state);
+        return isOwn.test(name) || !schema.declarationsOf(plain).isEmpty() || reads.names().contains(plain)
+                || isReferredTo(plain, state);
     }
 
     private @Nullable ConfigValue deployed(String name) {

@@ -411,7 +411,8 @@ public interface RaftConfigSettings {
         /**
          * Whether the store may end this process when somebody asks for a restart. Set it only if something starts the process
          * again, such as Kubernetes, systemd or Docker, and if the load balancer uses the readiness check of this extension.
-         * The process ends with the exit code 75. It never does in dev mode or in a test. An instance that has never become ready,
+         * The process ends with the exit code 75. It never does in dev mode or in a test. An instance that has never become
+         * ready,
          * because it could not decrypt a secret, may exit after the repair without this setting.
          */
         @WithDefault("false")

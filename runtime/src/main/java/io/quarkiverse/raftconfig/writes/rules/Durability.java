@@ -83,6 +83,7 @@ public record Durability(@Nullable Path defaultDirectory, @Nullable String signO
     /** A secret always counts as new, because the answer must not confirm a guess. */
     private static boolean isNewValue(Change change, WriteContext context) {
         Property stored = context.stored().find(change.name());
-        return change.value() != null && (stored == null || context.encryption().isSecret(stored) || !stored.value().equals(change.value()));
+        return change.value() != null
+                && (stored == null || context.encryption().isSecret(stored) || !stored.value().equals(change.value()));
     }
 }

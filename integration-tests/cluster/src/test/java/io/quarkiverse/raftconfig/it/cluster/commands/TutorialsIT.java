@@ -267,7 +267,8 @@ class TutorialsIT {
                     export QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD=of-admin RAFT_CONFIG_USER=admin RAFT_CONFIG_PASSWORD=of-admin
                     export RAFT_CONFIG_STORE=http://127.0.0.1:%s
                     """.formatted(Cluster.secret(), Objects.requireNonNull(ports.get("8080")))).success();
-            leaveTheStore(new FreightService(directory, terminal, Objects.requireNonNull(ports.get("8080"))), "quarkus-raft-config-embedded", "");
+            leaveTheStore(new FreightService(directory, terminal, Objects.requireNonNull(ports.get("8080"))),
+                    "quarkus-raft-config-embedded", "");
         }
     }
 
@@ -283,7 +284,8 @@ class TutorialsIT {
                     .replace("--app orders", "--app freight --profile staging")).success();
             // The own properties of the service replace the shared ones.
             terminal.run("raft-config set tax.percent 16 --and 'freight.ports[2]=Gdansk' --accept unknown").success();
-            leaveTheStore(new FreightService(directory, terminal, Objects.requireNonNull(ports.get("8080"))), "quarkus-raft-config-client",
+            leaveTheStore(new FreightService(directory, terminal, Objects.requireNonNull(ports.get("8080"))),
+                    "quarkus-raft-config-client",
                     " --app freight");
         }
     }
