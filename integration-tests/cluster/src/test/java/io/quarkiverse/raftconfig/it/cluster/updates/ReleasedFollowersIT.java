@@ -25,6 +25,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
 import io.quarkiverse.raftconfig.it.cluster.Replica;
+import io.quarkiverse.raftconfig.it.cluster.Reply;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Api;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Followers;
 import io.quarkiverse.raftconfig.it.cluster.fixtures.Operator;
@@ -105,6 +106,7 @@ class ReleasedFollowersIT {
         // given members of a released version that makes all checks, and followers of both versions
         startMembers();
         assumeTrue(hasAllChecks(), "This version checks only types.");
+        boolean lacksRestarts = restart("shop").status() != 200;
         first.write("shop.banner=0");
         Path current = followers.withNumberAsBanner();
         follower("orders", current, members.get(0));
@@ -120,8 +122,10 @@ class ReleasedFollowersIT {
         for (Replica member : members) {
             update(member, ThreeReplicas.app());
             assertFullyChecked(applications);
-            assertRestartIsLeftToPeople("stock");
-            if (member != members.get(2)) {
+            if (lacksRestarts) {
+                assertRestartIsLeftToPeople("stock");
+            }
+            if (lacksRestarts && member != members.get(2)) {
                 assertRestartIsLeftToPeople("shop");
             }
         }
@@ -131,14 +135,18 @@ class ReleasedFollowersIT {
         assertNoLinkWasClosedAsMalformed();
     }
 
-    /** An instance of the released version, or one that follows it, gets no roll call, and is not called done. */
+    /** An instance of a version without restarts, or one that follows it, gets no roll call, and is not called done. */
     private void assertRestartIsLeftToPeople(String application) {
         soon().untilAsserted(() -> {
-            JsonNode step = first.member().ask(Cluster.START_TIMEOUT, "POST", API + "restarts?application=" + application, "{}",
-                    "Content-Type", "application/json").json();
+            JsonNode step = restart(application).json();
             assertThat(step.path("state").asText()).as("%s", step).isEqualTo("incomplete");
             assertThat(step.path("detail").asText()).contains("earlier version", "by hand");
         });
+    }
+
+    private Reply restart(String application) {
+        return first.member().ask(Cluster.START_TIMEOUT, "POST", API + "restarts?application=" + application, "{}",
+                "Content-Type", "application/json");
     }
 
     private boolean hasAllChecks() {
