@@ -124,7 +124,7 @@ class ProductionTest {
 
         // and when it is confirmed, then a warning is logged
         Path directory = StoredState.newDirectory();
-        StoredState.write(directory, "a", List.of("b"), Map.of());
+        StoredState.write(directory, "a", List.of("b"), Map.of("greeting", "hello"));
         Map<String, String> insecure = new HashMap<>(members);
         insecure.put("quarkus.raft-config.peer.insecure", "true");
         insecure.put("quarkus.raft-config.peer.host", "127.0.0.1");
