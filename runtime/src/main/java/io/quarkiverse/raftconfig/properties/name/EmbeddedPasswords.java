@@ -7,9 +7,13 @@ import java.util.regex.Pattern;
 public final class EmbeddedPasswords {
 
     private static final String REPLACEMENT = "secret";
-    /** {@code //user:} unless a port follows, and Oracle's {@code thin:user/}. The password goes on to the last {@code @}. */
-    private static final Pattern USER = Pattern
-            .compile("//[^/:?;,\\[]{0,256}+:(?!\\d{1,5}[/?;,])|:(?:thin|oci8?):[^/:@]{1,256}+/");
+    /** What comes before a password that goes on to the last {@code @}. */
+    private static final Pattern USER = Pattern.compile("""
+            //[^/:?;,\\[]{0,256}+:(?!\\d{1,5}(?:[/?]|[;,][^@=/]{0,256}+[=/]))  # a user, unless a port follows
+            | (?:https?|nats)://(?=[^/:@?\\#\\s]{16,256}+@)                    # a token in place of a user
+            | :(?:thin|oci8?):[^/:@]{1,256}+/                                # Oracle
+            | ^[^/:@\\s]{1,256}+:(?=.{1,256}?@(?:tcp|unix)\\()                 # MySQL for Go
+            """, Pattern.COMMENTS);
     /** {@code ?password=x}, {@code ;PWD={x}}, {@code host=db password=x}, and MongoDB's {@code AWS_SESSION_TOKEN:x}. */
     private static final Pattern PARAMETER = Pattern.compile("(?i)([?&;:,(=]\\s{0,5}+[\\w.-]{0,40}"
             + "(?:password\\d?|passwd|pwd|secret|token|key)\\s{0,5}=|(?:^|\\s)(?:password|pwd)=|_TOKEN:)"

@@ -24,6 +24,9 @@ class EmbeddedPasswordsTest {
             "jdbc:db2://db:50000/shop:password=X; | jdbc:db2://db:50000/shop:password=secret;",
             "jdbc:mysql://(host=db,password=X)/shop | jdbc:mysql://(host=db,password=secret)/shop",
             "jdbc:oracle:thin:ann/X@//db:1521/shop | jdbc:oracle:thin:ann/secret@//db:1521/shop",
+            "ann:X@tcp(db:3306)/shop | ann:secret@tcp(db:3306)/shop",
+            "amqp://ann:1;X@broker | amqp://ann:secret@broker",
+            "https://ghp_XXXXXXXXXXXXXXXX@github.com/acme/shop.git | https://secret@github.com/acme/shop.git",
             "AWS_SESSION_TOKEN:X | AWS_SESSION_TOKEN:secret",
             "https://otel:4317/v1?api_key=X | https://otel:4317/v1?api_key=secret" })
     void aPasswordIsFoundAndReplaced(String value, String replaced) {
@@ -33,13 +36,15 @@ class EmbeddedPasswordsTest {
 
     @ParameterizedTest
     @ValueSource(strings = { "jdbc:postgresql://db:5432/shop?user=ann@acme", "postgresql://ann@db:5432/shop",
-            "jdbc:oracle:thin:@//db:1521/shop", "kafka-1:9092,kafka-2:9092", "jdbc:h2:mem:a;DB_CLOSE_DELAY=-1" })
+            "jdbc:oracle:thin:@//db:1521/shop", "kafka-1:9092,kafka-2:9092", "mailto:ann@acme.example",
+            "jdbc:sqlserver://db:1433;user=ann@acme", "mongodb://a:1,b:2/shop?appName=a@b", "https://ann@git.example/shop.git",
+            "https://social.example:8443/@ann", "jdbc:h2:mem:a;DB_CLOSE_DELAY=-1" })
     void otherValuesHaveNone(String value) {
         assertThat(EmbeddedPasswords.areIn(value)).isFalse();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "//:", "//a", ";pwd={", ";   ", ":thin:" })
+    @ValueSource(strings = { "//:", "//a", ";pwd={", ";   ", ":thin:", "//:1;", "a:", "http://" })
     @Timeout(60)
     void aLongValueDoesNotTakeMinutes(String piece) {
         assertThat(EmbeddedPasswords.replaced("@" + piece.repeat(100_000))).startsWith("@");

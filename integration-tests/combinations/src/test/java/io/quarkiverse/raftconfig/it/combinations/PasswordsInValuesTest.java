@@ -101,6 +101,15 @@ class PasswordsInValuesTest {
     }
 
     @Test
+    void theStatusAlsoNamesOneThatIsOnlyInAPlan() {
+        send(put(NAME, URL).query("secret", false));
+
+        send(put(NAME, "postgres://spare").query("until", "1h"));
+
+        assertThat(readablePasswords()).containsExactly(NAME);
+    }
+
+    @Test
     void aStoredOneBlocksNoRepair() {
         // given
         send(put(NAME, URL).query("secret", false));

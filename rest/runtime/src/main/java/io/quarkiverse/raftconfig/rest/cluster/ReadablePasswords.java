@@ -4,7 +4,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.name.EmbeddedPasswords;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
@@ -12,7 +16,8 @@ import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 
 /**
- * Finds the properties whose value contains a password, and is not secret. Consoles ask for the status all the time, so it
+ * Finds the properties whose value or plan contains a password, and is not secret. Consoles ask for the status all the time, so
+ * it
  * searches only the values that have changed since the last call. Thread-safe.
  */
 final class ReadablePasswords {
@@ -37,14 +42,19 @@ final class ReadablePasswords {
             revision = state.revision();
             repairs = state.repairs();
         }
-        return List.copyOf(names);
+        Stream<String> planned = state.plans().stream().filter(it -> isReadablePassword(it.name(), it.value()))
+                .map(PlannedChange::name);
+        return Stream.concat(names.stream(), planned).distinct().sorted().toList();
+    }
+
+    private boolean isReadablePassword(String name, @Nullable String value) {
+        return value != null && EmbeddedPasswords.areIn(value) && !SecretClassifier.isStoredSecret(name, value, rules);
     }
 
     private void search(Collection<String> changed, ClientVisibleState state) {
         for (String name : changed) {
             Property property = state.find(name);
-            if (property != null && EmbeddedPasswords.areIn(property.value())
-                    && !SecretClassifier.isStoredSecret(property, rules)) {
+            if (property != null && isReadablePassword(name, property.value())) {
                 names.add(name);
             } else {
                 names.remove(name);
