@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.logging.Filter;
 import java.util.logging.Handler;
 import java.util.logging.Level;
+import java.util.logging.LogManager;
 import java.util.logging.LogRecord;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,16 +29,21 @@ import io.quarkus.runtime.LaunchMode;
  * Keeps stored secrets out of the application's log (docs/design/security.md). It hides a message of SmallRye Config that shows
  * one and, until the start has succeeded, any exception that does. Thread-safe.
  */
-public final class SecretLogFilter implements Filter {
+public final class SecretLogFilter {
     /** The messages of SmallRye Config that have a value: a failed conversion, a lookup, and an unknown word for a boolean. */
     private static final Pattern SHOWS_VALUE = Pattern.compile("SRCFG(00039|00041|00042|01001|01008)");
 
-    /** Quarkus passes each line through this handler, to those that are configured. */
-    private final Handler root = InitialConfigurator.DELAYED_HANDLER;
     private final Function<Predicate<String>, @Nullable String> secrets;
     private final BooleanSupplier isStarting;
-    /** The filter that the handler had before. */
-    private volatile @Nullable Filter next;
+
+    /** @param next the filter that the handler had before */
+    private record Installed(SecretLogFilter secrets, @Nullable Filter next) implements Filter {
+        @Override
+        public boolean isLoggable(LogRecord line) {
+            secrets.hideIn(line);
+            return next == null || next.isLoggable(line);
+        }
+    }
 
     /**
      * @param secrets returns the name of a secret whose value passes a test; null if there is none
@@ -48,18 +54,28 @@ public final class SecretLogFilter implements Filter {
         this.isStarting = isStarting;
     }
 
-    /** Must be called again when Quarkus has set up logging, because that replaces the filter of the handler. */
+    /** Must be called again when Quarkus has set up logging, because that adds handlers and replaces their filters. */
     void install() {
-        Filter present = root.getFilter();
-        // It is this filter, or one that a failed start in dev mode has left.
-        next = present instanceof SecretLogFilter installed ? installed.next : present;
-        root.setFilter(this);
+        handlers().forEach(handler -> handler.setFilter(new Installed(this, ownFilterOf(handler))));
+    }
+
+    /** Quarkus passes each line through one handler to those of the root. The handlers of a category get it earlier. */
+    private static Stream<Handler> handlers() {
+        LogManager loggers = LogManager.getLogManager();
+        return Stream.concat(Stream.of(InitialConfigurator.DELAYED_HANDLER), Collections.list(loggers.getLoggerNames()).stream()
+                .flatMap(name -> Stream.ofNullable(loggers.getLogger(name))).flatMap(it -> Stream.of(it.getHandlers())));
+    }
+
+    /** Without this filter, or one that a failed start in dev mode has left. */
+    private static @Nullable Filter ownFilterOf(Handler handler) {
+        Filter present = handler.getFilter();
+        return present instanceof Installed installed ? installed.next : present;
     }
 
     /** Quarkus reports a failed start after this: in the log or, for a failure of the configuration, on the error stream. */
     void applicationHasEnded() {
         if (!isStarting.getAsBoolean()) {
-            root.setFilter(next);
+            handlers().forEach(handler -> handler.setFilter(ownFilterOf(handler)));
             return;
         }
         install();
@@ -74,16 +90,13 @@ public final class SecretLogFilter implements Filter {
         }
     }
 
-    @Override
-    public boolean isLoggable(LogRecord line) {
+    private void hideIn(LogRecord line) {
         if (line instanceof ExtLogRecord extended && mayShowValue(line)) {
             hideMessage(extended);
         }
         if (line.getThrown() != null) {
             hideException(line);
         }
-        Filter other = next;
-        return other == null || other.isLoggable(line);
     }
 
     /** Spares the lines of ordinary work from being formatted twice. */

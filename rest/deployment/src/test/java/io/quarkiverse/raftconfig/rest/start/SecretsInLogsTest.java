@@ -82,6 +82,18 @@ class SecretsInLogsTest {
     }
 
     @Test
+    void norDoesAHandlerOfASingleCategoryGetIt() {
+        StoredState.write(home.resolve("node"), "a", List.of(), Map.of("vault.looked-up", "canary"));
+
+        Replica replica = Replica.run(built.getBuiltArtifactPath(), home, Map.of(),
+                Map.of("quarkus.log.handler.console.own.enabled", "true", "quarkus.log.category.\"io.quarkus\".handlers",
+                        "own"));
+
+        assertThat(replica.awaitExit()).isEqualTo(1);
+        assertThat(replica.output()).contains("the stored secret vault.looked-up").doesNotContain("canary");
+    }
+
+    @Test
     void otherFailuresAreShownAsTheyAre() {
         Replica replica = run(Map.of("vault.unused", "canary"), Map.of("BANK_PIN", "sparrow"));
 
