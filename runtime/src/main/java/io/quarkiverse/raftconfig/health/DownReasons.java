@@ -25,7 +25,7 @@ record DownReasons(HealthDataSource health, NodeStatus status) {
         String reason = switch (health.readiness()) {
             case LEADER -> notCurrent();
             case STATE -> withoutValues();
-            case ONCE -> health.isScaledDown() || health.hasSettled() ? stopping() : notCurrent();
+            case ONCE -> health.isScaledDown() || health.hasSettled() ? hasLeft() : notCurrent();
         };
         return reason != null ? reason : health.admit();
     }
@@ -57,6 +57,11 @@ record DownReasons(HealthDataSource health, NodeStatus status) {
             return waits();
         }
         return status instanceof MemberStatus member ? excluded(member.membershipStatus()) : null;
+    }
+
+    /** A removal is no outage: the members that have decided it can take the requests. */
+    private @Nullable String hasLeft() {
+        return stopping() == null && status instanceof MemberStatus member ? excluded(member.membershipStatus()) : stopping();
     }
 
     private static @Nullable String excluded(MembershipStatus membership) {

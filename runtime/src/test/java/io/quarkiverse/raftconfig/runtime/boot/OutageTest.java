@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.AfterEach;
@@ -22,10 +23,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.quarkiverse.raftconfig.cluster.ports.DegradedStatus;
+import io.quarkiverse.raftconfig.cluster.ports.WantedMember;
 import io.quarkiverse.raftconfig.fleet.followers.FeedTiming;
 import io.quarkiverse.raftconfig.fleet.followers.host.FollowerNode;
 import io.quarkiverse.raftconfig.health.Checks;
 import io.quarkiverse.raftconfig.messages.Logged;
+import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.raft.Role;
 import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkus.runtime.LaunchMode;
@@ -73,6 +76,18 @@ class OutageTest {
         new StartSequence(member).applicationStops(() -> {
         });
         assertThat(Checks.ready(member)).isEqualTo("the node is shutting down");
+    }
+
+    @Test
+    void aMemberThatWasRemovedIsNotReady() throws Exception {
+        members.found();
+        EmbeddedNode member = members.node("c");
+        await().atMost(ONE_MINUTE).until(() -> Checks.ready(member).equals(Checks.UP));
+
+        WantedMember voter = new WantedMember(null, true);
+        members.changeMembers("a", new TreeMap<>(Map.of(new NodeId("a"), voter, new NodeId("b"), voter)));
+
+        await().atMost(ONE_MINUTE).until(() -> Checks.ready(member).startsWith("this node was removed"));
     }
 
     @Test
