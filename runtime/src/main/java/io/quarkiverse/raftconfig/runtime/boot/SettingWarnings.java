@@ -82,9 +82,8 @@ public final class SettingWarnings {
     }
 
     private String followsNobody() {
-        return key("follow") + " is "
-                + (settings.configured().areForOtherProfile("follow") ? "only set for another profile" : "not set")
-                + ", so it is a cluster of its own. Set it to the address of the store. If this node is the store, confirm "
+        return key("follow")
+                + " is not set, so it is a cluster of its own. Set it to the address of the store. If this node is the store, confirm "
                 + "that with " + key("members") + "=" + node.status().nodeName() + "=localhost:7420";
     }
 

@@ -21,8 +21,11 @@ record FollowerSettingsValidator(RaftConfigSettings settings, int peerPort, Peer
 
     private static final int FOLLOWERS_MAX = 100_000;
 
-    /** @param isBlank whether {@code follow} is there, but empty */
-    void check(boolean isBlank) {
+    /**
+     * @param isBlank whether {@code follow} is there, but empty
+     * @param isOfOtherProfile whether a node in production has {@code follow} for a profile that is not active
+     */
+    void check(boolean isBlank, boolean isOfOtherProfile) {
         if (isBlank) {
             problems.add("follow",
                     "is empty, or refers to an environment variable that is not set. Set it to the address of the "
@@ -42,6 +45,11 @@ record FollowerSettingsValidator(RaftConfigSettings settings, int peerPort, Peer
                     "is best-effort, which is for nodes that are not members. On a member, remove it. Otherwise set "
                             + key("follow") + ", and set " + key("members") + ", " + key("join") + " and "
                             + key("discovery.service") + " to empty values");
+        }
+        if (settings.follow().isEmpty() && isOfOtherProfile && !isBlank && !namesPeers
+                && !ValidatedSettings.isBestEffort(settings)) {
+            problems.add("follow", "is only set for another profile, so this node would be a cluster of its own. Set it to the "
+                    + "address of the store. If this node is the store, confirm that with " + key("members"));
         }
         checkPort();
         for (String prefix : settings.followers().write().orElse(List.of())) {

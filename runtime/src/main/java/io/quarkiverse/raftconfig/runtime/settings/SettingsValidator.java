@@ -45,7 +45,7 @@ record SettingsValidator(RaftConfigSettings settings, ConfigSourceContext contex
         checkJoining();
         if (!ValidatedSettings.isOnItsOwn(launchMode, settings)) {
             new FollowerSettingsValidator(settings, knownPort(peerPort, nodeId, members), tls, context.getProfiles(), problems)
-                    .check(lacksFollow());
+                    .check(lacksFollow(), launchMode == LaunchMode.NORMAL && configured.areForOtherProfile("follow"));
         }
         if (ValidatedSettings.followsInDevMode(launchMode, settings) && settings.follow().isEmpty()) {
             problems.add("follow-in-dev-mode", "is true, but " + key("follow") + " has no value in dev mode. "

@@ -133,6 +133,20 @@ class FollowerSettingsValidatorTest {
     }
 
     @Test
+    void aServiceThatFollowsOnlyWithAnotherProfileDoesNotBecomeAStoreOfItsOwn() {
+        String follow = "%live.quarkus.raft-config.follow";
+
+        assertThatThrownBy(() -> read(LaunchMode.NORMAL, Map.of(follow, SOURCES))).isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("is only set for another profile").hasMessageContaining("quarkus.raft-config.members");
+
+        // unless it confirms that, does without stored values, or is not in production
+        assertThat(read(LaunchMode.NORMAL, Map.of(follow, SOURCES, "node-id", "a", "members", "a=localhost:7420")).isFollower())
+                .isFalse();
+        assertThat(read(LaunchMode.NORMAL, Map.of(follow, SOURCES, "startup.mode", "best-effort")).follow()).isEmpty();
+        assertThat(read(LaunchMode.DEVELOPMENT, Map.of(follow, SOURCES)).isFollower()).isFalse();
+    }
+
+    @Test
     void theTextOfTheSettingsHasNoToken() {
         ValidatedSettings settings = read(LaunchMode.NORMAL, Map.of("follow", SOURCES, "follow-token", TOKEN));
 

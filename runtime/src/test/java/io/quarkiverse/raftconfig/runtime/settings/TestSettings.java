@@ -50,7 +50,8 @@ public final class TestSettings {
     public static ValidatedSettings read(LaunchMode launchMode, Map<String, String> settings, Map<String, String> environment) {
         Map<String, String> properties = new TreeMap<>();
         settings.forEach(
-                (name, value) -> properties.put(name.startsWith("quarkus.") ? name : "quarkus.raft-config." + name, value));
+                (name, value) -> properties.put(
+                        name.startsWith("quarkus.") || name.startsWith("%") ? name : "quarkus.raft-config." + name, value));
         AtomicReference<@Nullable ValidatedSettings> read = new AtomicReference<>();
         ConfigSourceFactory factory = context -> {
             read.set(SettingsReader.read(context, launchMode));
