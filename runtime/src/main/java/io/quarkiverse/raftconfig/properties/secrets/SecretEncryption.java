@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,7 @@ public final class SecretEncryption {
     private final Supplier<Map<String, Optional<List<Integer>>>> keysOfMembers;
     private final StateDecrypter decrypter = new StateDecrypter(this::decrypt);
     private final Set<String> missingKeysLogged = ConcurrentHashMap.newKeySet();
+    private final AtomicReference<@Nullable DecryptedState> searchedForUnreadable = new AtomicReference<>();
     private volatile @Nullable String clearTextReasonLogged;
     private volatile @Nullable HiddenValues hidden;
     private volatile Survey survey = new Survey(null, 0, Set.of());
@@ -95,7 +98,19 @@ public final class SecretEncryption {
 
     /** Returns {@code stored} in clear text, or a later state that was already decrypted. */
     public DecryptedState decrypted(PublishedState stored) {
-        return decrypter.of(stored);
+        DecryptedState state = decrypter.of(stored);
+        if (!state.unreadable().isEmpty() && searchedForUnreadable.getAndSet(state) != state) {
+            state.unreadable().stream().flatMap(name -> Stream.ofNullable(stored.find(name))).forEach(this::logUnreadable);
+        }
+        return state;
+    }
+
+    /** Once for each key. The leader reports a plan or a webhook that it can't decrypt. */
+    private void logUnreadable(Property stored) {
+        if (!stored.value().equals(EncryptedValue.WITHHELD) && clear(stored) == null
+                && missingKeysLogged.add(keyOf(stored.value()))) {
+            RaftConfigLog.LOG.secretUnreadable(nodeId, stored.name(), whyUnreadable(stored.value()));
+        }
     }
 
     /** What clients must not see of {@code state}, or of a later state that was already requested. */
@@ -191,7 +206,8 @@ public final class SecretEncryption {
                 return new Choice(key, obstacle, false);
             } else if (obstacle == null) {
                 obstacle = "these members may not have quarkus.raft-config.secrets.key (id " + key + "): "
-                        + String.join(", ", without) + ". Set it on all nodes, and restart them one by one";
+                        + String.join(", ", without) + ". Set it on all nodes, and restart them one by one. "
+                        + "Remove a member that is gone for good";
             }
         }
         // Keep the key that is in use even if a new member lacks it, because that member can't read the other secrets either.
@@ -269,14 +285,7 @@ public final class SecretEncryption {
         }
         String value = keyring.decrypt(stored.name(), stored.value());
         String sent = value == null ? Plans.nameAsSent(stored) : null;
-        if (sent != null) {
-            value = keyring.decrypt(sent, stored.value());
-        }
-        // Only properties are logged here. The leader reports a plan or a webhook that it can't decrypt.
-        if (value == null && RecordKind.isProperty(stored.name()) && missingKeysLogged.add(keyOf(stored.value()))) {
-            RaftConfigLog.LOG.secretUnreadable(nodeId, stored.name(), whyUnreadable(stored.value()));
-        }
-        return value;
+        return sent == null ? value : keyring.decrypt(sent, stored.value());
     }
 
     private static String keyOf(String encrypted) {

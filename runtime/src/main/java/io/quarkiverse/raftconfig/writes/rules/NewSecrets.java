@@ -10,6 +10,7 @@ import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
+import io.quarkiverse.raftconfig.writes.model.WriteErrors;
 
 /**
  * In production, a name becomes a stored secret only if its value is encrypted. A secret that is stored already can be replaced
@@ -36,6 +37,13 @@ public record NewSecrets(WriteValidator validator) {
         if (!names.isEmpty()) {
             throw withoutKey("the secret " + PropertyName.shortened(names, name -> name));
         }
+    }
+
+    /** For a node without a key, in a store that has encrypted secrets. */
+    public static RuntimeException withoutKeyOfOthers() {
+        return WriteErrors.refused("secrets.key", ReasonCode.KEY_UNAVAILABLE.of(
+                "is not set on this node, but the secrets of this cluster are encrypted. Set "
+                        + "quarkus.raft-config.secrets.key as on the other nodes, or write through one of them"));
     }
 
     /** @param secret what can't be stored, for the message */

@@ -129,6 +129,8 @@ public record RuleChecks(WriteValidator validator, Write write, WriteContext con
         } else if (context.node().isFollower()) {
             throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT, ReasonCode.NOT_POSSIBLE
                     .of("Nothing was written, because followers can't write secrets. Send it to a member"));
+        } else if (validator.encryption().lacksEveryKey(context.stored())) {
+            throw NewSecrets.withoutKeyOfOthers();
         } else if (!validator.encryption().isOn()) {
             throw RejectedWrite.of(RejectedWrite.Reason.CONFLICT, ReasonCode.SECRET_NEEDS_KEY.of("a write as a secret"));
         }

@@ -99,9 +99,7 @@ final class SecretWrites {
         if (!SecretEncryption.hasSecret(transaction, names)) {
             return CompletableFuture.completedFuture(transaction);
         } else if (encryption.lacksEveryKey(node.state())) {
-            return CompletableFuture.failedFuture(WriteErrors.refused("secrets.key", ReasonCode.KEY_UNAVAILABLE.of(
-                    "is not set on this node, but the secrets of this cluster are encrypted. Set "
-                            + "quarkus.raft-config.secrets.key as on the other nodes, or write through one of them")));
+            return CompletableFuture.failedFuture(NewSecrets.withoutKeyOfOthers());
         } else if (!encryption.isOn() && !forbidsClearText.getAsBoolean()) {
             return CompletableFuture.completedFuture(transaction);
         }
