@@ -345,7 +345,7 @@ public interface RaftConfigLog extends BasicLogger {
     void keepsLastSecret(String nodeId, String name, String reason);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 5338, value = "Node %s can read its secrets now, but the application keeps the values of its start. The "
+    @Message(id = 5338, value = "Node %s has the values that it lacked, but the application keeps the values of its start. The "
             + "process exits in %d s (quarkus.raft-config.restart.drain-time). Start it again, unless a supervisor does that.")
     void exitsAfterRepair(String nodeId, long seconds);
 
@@ -461,9 +461,8 @@ public interface RaftConfigLog extends BasicLogger {
     void newestBackupChosen(String nodeId, String backups);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 1272, value = "Node %s starts with the temporary value of %s. Its end has passed by the clock of this node, but "
-            + "the leader has not ended it. Compare the clocks of the two, and check secrets.problem in the leader's status.")
-    void startsWithEndedValues(String nodeId, String names);
+    @Message(id = 1272, value = "Node %s starts, but is not ready, because %s.")
+    void startsWithEndedValues(String nodeId, String reason);
 
     @LogMessage(level = Logger.Level.WARN)
     @Message(id = 1227, value = "Node %s listens on port %d (quarkus.raft-config.peer.port), but "

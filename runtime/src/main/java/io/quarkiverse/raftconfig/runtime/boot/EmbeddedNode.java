@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
 import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -55,10 +56,11 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     private @Nullable Writer writerWithoutApplication;
     private volatile @Nullable PlanRunner plans;
     private volatile LastStartOutcome lastStart = LastStartOutcome.in(null);
-    private volatile @Nullable SecretsReadiness secrets;
+    private volatile @Nullable StartReadiness startReadiness;
     private volatile boolean stopping;
     private volatile boolean settled;
     private volatile boolean scaledDown;
+    private volatile EndedValues endedValues;
 
     EmbeddedNode(ValidatedSettings settings, NodeResources resources, Fleet fleet, SecretEncryption encryption,
             WorkTimeMetrics times, @Nullable FileCredentials certificates) {
@@ -70,6 +72,7 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
         this.times = times;
         this.certificates = certificates;
         this.departure = new Departure(settings.mapping().restart().drainTime().toMillis(), node.limits().exitOrderMillis());
+        this.endedValues = new EndedValues(node, Map.of());
         this.monitor = new LoopMonitor(resources.loop());
         node.caughtUp().thenRun(() -> settled = true);
     }
@@ -112,6 +115,15 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     void applicationBegins(LastStartOutcome last) {
         lastStart = last;
         last.begin();
+    }
+
+    /** The leader has not ended these before the application reads its configuration. */
+    void startsWith(EndedValues ended) {
+        endedValues = ended;
+    }
+
+    EndedValues endedValues() {
+        return endedValues;
     }
 
     LastStartOutcome lastStart() {
@@ -265,13 +277,13 @@ public final class EmbeddedNode implements HealthDataSource, AutoCloseable {
     }
 
     /** Called at the end of the start, before the health checks are served. */
-    void becomesReadyBy(SecretsReadiness readiness) {
-        secrets = readiness;
+    void becomesReadyBy(StartReadiness readiness) {
+        startReadiness = readiness;
     }
 
     @Override
     public @Nullable String admit() {
-        SecretsReadiness readiness = secrets;
+        StartReadiness readiness = startReadiness;
         return readiness == null ? null : readiness.admit();
     }
 

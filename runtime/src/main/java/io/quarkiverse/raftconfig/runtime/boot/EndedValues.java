@@ -3,11 +3,15 @@ package io.quarkiverse.raftconfig.runtime.boot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.PlannedChange;
 import io.quarkiverse.raftconfig.cluster.node.Node;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretEncryption;
 
 /**
@@ -21,9 +25,21 @@ record EndedValues(Node node, Map<String, Instant> ends) {
     /** Without secrets that this node can't read, and so does not use. */
     static EndedValues now(Node node, SecretEncryption encryption) {
         Instant now = node.clock().read().wall();
-        return new EndedValues(node, encryption.decrypted(node.state()).plans().stream()
-                .filter(it -> it.kind() == PlannedChange.Kind.END && !it.at().isAfter(now))
+        Set<String> unreadable = encryption.decrypted(node.state()).unreadable();
+        return new EndedValues(node, node.state().visible().plans().stream()
+                .filter(it -> it.kind() == PlannedChange.Kind.END && !it.at().isAfter(now) && !unreadable.contains(it.name()))
                 .collect(Collectors.toMap(PlannedChange::name, PlannedChange::at, (earlier, _) -> earlier)));
+    }
+
+    /** Names those that the node still has, and the way out; null if there are none. */
+    @Nullable
+    String describe() {
+        List<String> names = left();
+        return names.isEmpty() ? null
+                : "the end of the temporary value of " + PropertyName.shortened(names, it -> it)
+                        + " has passed by the clock of "
+                        + "this node, but the leader has not ended it. Compare the clocks of the two, and check "
+                        + "secrets.problem in the leader's status. A write of the property also ends the temporary value";
     }
 
     /** The names of those that the node still has. */

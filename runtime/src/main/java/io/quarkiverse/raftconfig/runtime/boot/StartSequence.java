@@ -1,10 +1,8 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
-import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,7 +22,6 @@ import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.properties.name.DeclaredNames;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
-import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
 import io.quarkiverse.raftconfig.runtime.checks.InvalidValueFinder;
 import io.quarkiverse.raftconfig.runtime.checks.LocalApplication;
@@ -145,7 +142,7 @@ public final class StartSequence {
         StartLog log = new StartLog(node.settings(), node.node());
         StartWait wait = new StartWait(node.settings(), node.node());
         wait.awaitState();
-        node.applicationBegins(wait.awaitNewerValuesIfNeeded(node.encryption()));
+        wait.awaitNewerValuesAndBegin(node);
         log.memberStarted(member.directory());
         return node;
     }
@@ -155,7 +152,7 @@ public final class StartSequence {
         FollowerNode follower = (FollowerNode) node.node();
         StartWait wait = new StartWait(settings, follower);
         wait.awaitStateAndTokenCheck(follower);
-        node.applicationBegins(wait.awaitNewerValuesIfNeeded(node.encryption()));
+        wait.awaitNewerValuesAndBegin(node);
         new StartLog(settings, follower).followerStarted(follower.connected().toCompletableFuture(), node::onNotifier);
         return node;
     }
@@ -181,7 +178,7 @@ public final class StartSequence {
                 new SecretLogFilter(new ReadableSecrets(node, state, first.revision())::find, attempt::isOpen));
         reporter.begin(setup.build(), first.revision());
         // Before any extension connects with a wrong password.
-        unreadableSecrets(parts, setup.profiles(), context::getValue, context::iterateNames).requireNoneOnFollower();
+        unreadableSecrets(parts, setup.profiles(), context::getValue, context::iterateNames).failStartIfNeeded();
         ClassLoader classes = Thread.currentThread().getContextClassLoader();
         earlyChecks = validator -> new DeclaredValueValidator(schema, ConfigBuilderSettings.withConvertersOf(builder, classes),
                 builderSettings, validator, classes);
@@ -192,7 +189,7 @@ public final class StartSequence {
 
     private UnreadableSecrets unreadableSecrets(SourceParts parts, List<String> profiles,
             Function<String, @Nullable ConfigValue> otherSources, Supplier<Iterator<String>> names) {
-        return new UnreadableSecrets(node.node(), node.encryption(), parts.state().values(), parts.schema(), parts.reads(),
+        return new UnreadableSecrets(node, parts.state().values(), parts.schema(), parts.reads(),
                 parts.source().getOrdinal(), profiles, otherSources, names);
     }
 
@@ -327,47 +324,13 @@ public final class StartSequence {
             state.afterEachChange(outdated::changed);
             node.onNotifier(() -> outdated.changed(state.get()));
         }
-        watchUnreadableSecrets(first);
+        new ReadinessWatch(node, state, built(unreadable), configParts().components(), parts.usage().outdatedValueFinder(),
+                restart).start(first);
         // A member reports nothing: the others ask it.
         if (node.node() instanceof FollowerNode follower) {
             new ConditionReporter(follower, parts.reports()::condition, configParts().components(), node::later)
                     .start(state, node::onNotifier);
             workers.execute(() -> parts.checks().warmUp(node::decryptedState));
-        }
-    }
-
-    private void watchUnreadableSecrets(StateWithTrial first) {
-        UnreadableSecrets secrets = built(unreadable);
-        ApplicationStateProvider state = sourceParts().state();
-        SecretsReadiness readiness = new SecretsReadiness(!secrets.in(first, this::isOwn).isEmpty(),
-                () -> secrets.in(state.get(), this::isOwn),
-                node::hasSettled, this::usesStoredValues, this::exitAfterRepair);
-        node.becomesReadyBy(readiness);
-        state.afterEachChange(changed -> readiness.update());
-        node.node().caughtUp().thenRun(() -> node.onNotifier(readiness::update));
-        readiness.update();
-    }
-
-    /** A store without followers has only the properties of this application. */
-    private boolean isOwn(String name) {
-        boolean isShared = settings.isFollower() || settings.followersPort().isPresent();
-        return !isShared || settings.application().filter(it -> it.equals(ParsedName.of(name).profile())).isPresent();
-    }
-
-    private CompletionStage<Boolean> usesStoredValues() {
-        LiveComponentRegistry components = configParts().components();
-        OutdatedValueFinder outdated = applicationParts().usage().outdatedValueFinder();
-        return components.catchUp().thenApplyAsync(
-                updated -> components.rejections().isEmpty() && outdated.find(name -> true).isEmpty(), node.node().workers());
-    }
-
-    /** The pause lets the write that has repaired the secret return. */
-    private void exitAfterRepair() {
-        LocalRestart local = restart;
-        if (local != null && settings.launchMode() == LaunchMode.NORMAL) {
-            Duration pause = settings.mapping().restart().drainTime();
-            RaftConfigLog.LOG.exitsAfterRepair(node.status().nodeName(), pause.toSeconds());
-            node.later(pause, () -> local.exitFor(node.node().state().revision()));
         }
     }
 

@@ -4,7 +4,6 @@ import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
 
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -84,8 +83,9 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
         }
     }
 
-    /** Returns where the outcome of the application's start is to be recorded. */
-    LastStartOutcome awaitNewerValuesIfNeeded(SecretEncryption encryption) {
+    /** The last wait before the application reads its configuration. */
+    void awaitNewerValuesAndBegin(EmbeddedNode embedded) {
+        SecretEncryption encryption = embedded.encryption();
         String values = settings.mapping().startup().values();
         LastStartOutcome last = LastStartOutcome.in(settings.isStartRecorded() ? settings.dataDir() : null);
         boolean usesAll = StartupValues.areAll(values);
@@ -100,21 +100,26 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
             isCurrent = awaitCurrentValues("the end of a temporary value has passed");
         }
         if (isCurrent && usesAll) {
-            awaitEnds(EndedValues.now(node, encryption));
+            awaitEnds(EndedValues.now(node, encryption), embedded);
         }
-        return last;
+        embedded.applicationBegins(last);
     }
 
     /** The start goes on if the leader does not end them, because it may be the one that corrects a clock or a key. */
-    private void awaitEnds(EndedValues ended) {
+    private void awaitEnds(EndedValues ended, EmbeddedNode embedded) {
         long patienceMillis = Math.min(startupTimeoutMillis, WRITES_PER_END * node.limits().request().toMillis());
         awaitOrStop(ended.awaitLeader(patienceMillis),
                 () -> "the leader to end the temporary value of " + PropertyName.shortened(ended.left(), it -> it),
                 Long.MAX_VALUE);
-        List<String> left = ended.left();
-        if (!left.isEmpty()) {
-            RaftConfigLog.LOG.startsWithEndedValues(node.status().nodeName(), PropertyName.shortened(left, it -> it));
+        String reason = ended.describe();
+        if (reason == null) {
+            return;
+        } else if (!StartReadiness.CAN_BE_PROBED) {
+            throw StartErrors.wrong("startup.values", "The start failed, because " + reason + ". To start for that, set "
+                    + key("startup.values") + "=none.");
         }
+        RaftConfigLog.LOG.startsWithEndedValues(node.status().nodeName(), reason);
+        embedded.startsWith(ended);
     }
 
     /**

@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +29,7 @@ import io.quarkiverse.raftconfig.runtime.schema.PropertyReferences;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
 import io.quarkiverse.raftconfig.runtime.settings.StartupValues;
+import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 import io.quarkiverse.raftconfig.runtime.source.ConfigReadTracker;
 import io.quarkiverse.raftconfig.runtime.source.LiveComponent;
 import io.quarkus.runtime.configuration.ConfigurationException;
@@ -39,12 +39,13 @@ import io.smallrye.config.SecretKeys;
 
 /**
  * The stored values that the application reads, but this node can't decrypt. Such a value must not give way to a lower source.
- * A running instance keeps its last value and reports that. A follower does not start, and {@link SecretsReadiness} keeps any
- * other starting instance from becoming ready. Thread-safe.
+ * A running instance keeps its last value and reports that. A starting one fails, or {@link StartReadiness} keeps it from
+ * becoming ready. Thread-safe.
  */
 final class UnreadableSecrets implements LiveComponent {
     private final Node node;
     private final SecretEncryption encryption;
+    private final ValidatedSettings settings;
     private final StartupValues values;
     private final Schema schema;
     private final ConfigReadTracker reads;
@@ -65,11 +66,12 @@ final class UnreadableSecrets implements LiveComponent {
      * @param otherSources reads the configuration without the store
      * @param names lists the properties of the configuration
      */
-    UnreadableSecrets(Node node, SecretEncryption encryption, StartupValues values, Schema schema, ConfigReadTracker reads,
+    UnreadableSecrets(EmbeddedNode embedded, StartupValues values, Schema schema, ConfigReadTracker reads,
             int ordinal, List<String> profiles, Function<String, @Nullable ConfigValue> otherSources,
             Supplier<Iterator<String>> names) {
-        this.node = node;
-        this.encryption = encryption;
+        this.node = embedded.node();
+        this.encryption = embedded.encryption();
+        this.settings = embedded.settings();
         this.values = values;
         this.schema = schema;
         this.reads = reads;
@@ -81,32 +83,37 @@ final class UnreadableSecrets implements LiveComponent {
         this.pinned = revision == 0 ? List.of() : node.state().asOf(revision).properties().values();
     }
 
-    /** @throws ConfigurationException if the application reads a value that this node can't decrypt */
-    void requireNoneOnFollower() {
-        // A member starts anyway, because only running members can store a lost secret again.
-        SortedMap<String, String> reasons = node.isFollower() ? reasons(values.state().get()) : new TreeMap<>();
+    /**
+     * A member starts if it can stay unready, because only running members can store a lost secret again.
+     *
+     * @throws ConfigurationException if the application of another node reads a value that this node can't decrypt
+     */
+    void failStartIfNeeded() {
+        boolean startsAnyway = !node.isFollower() && StartReadiness.CAN_BE_PROBED;
+        SortedMap<String, String> reasons = startsAnyway ? new TreeMap<>() : reasons(values.state().get());
         if (!reasons.isEmpty()) {
+            String repair = node.isFollower() ? ""
+                    : " If the key is lost, start with a new one and " + RaftConfigSettings.key("startup.values")
+                            + "=none, and store the secrets again.";
             throw new ConfigurationException("The application does not start, because it would use other values in place of "
                     + "these stored secrets: " + PropertyName.shortened(reasons.keySet(), name -> name) + ". The first one "
-                    + reasons.get(reasons.firstKey()) + ".", Set.of(RaftConfigSettings.key("secrets.key")));
+                    + reasons.get(reasons.firstKey()) + "." + repair, Set.of(RaftConfigSettings.key("secrets.key")));
         }
     }
 
-    /**
-     * Their stored names.
-     *
-     * @param isOwn whether no other application can be meant by a name. Code may look such a secret up at any time
-     */
-    Set<String> in(StateWithTrial state, Predicate<String> isOwn) {
-        return reasons(state, isOwn).keySet();
-    }
-
-    private SortedMap<String, String> reasons(StateWithTrial state) {
-        return reasons(state, name -> false);
+    /** Names them, and the way out; null if there are none. */
+    @Nullable
+    String describe(StateWithTrial state) {
+        Set<String> unreadable = reasons(state).keySet();
+        return unreadable.isEmpty() ? null
+                : "the application uses other values in place of these stored secrets, which this node can't decrypt: "
+                        + PropertyName.shortened(unreadable, name -> name)
+                        + ". Restart it with their quarkus.raft-config.secrets.key. If that is lost, give all members a new "
+                        + "key, and store the secrets again";
     }
 
     /** By stored name, why it can't be decrypted. */
-    private SortedMap<String, String> reasons(StateWithTrial state, Predicate<String> isOwn) {
+    private SortedMap<String, String> reasons(StateWithTrial state) {
         SortedMap<String, String> reasons = new TreeMap<>();
         if (state.committed().unreadable().isEmpty() && pinned.isEmpty()) {
             return reasons;
@@ -114,13 +121,13 @@ final class UnreadableSecrets implements LiveComponent {
         Stream.concat(
                 state.committed().unreadable().stream().flatMap(name -> Stream.ofNullable(node.state().find(name))),
                 pinned.stream().filter(it -> RecordKind.isProperty(it.name()) && state.find(it.name()) == null))
-                .filter(it -> wouldBeRead(it.name(), state, isOwn))
+                .filter(it -> wouldBeRead(it.name(), state))
                 .forEach(it -> reasons.put(it.name(), encryption.whyUnreadable(it.value())));
         return reasons;
     }
 
     /** A name that other applications may read counts only if this one declares, deploys, has read or refers to it. */
-    private boolean wouldBeRead(String name, StateWithTrial state, Predicate<String> isOwn) {
+    private boolean wouldBeRead(String name, StateWithTrial state) {
         String profile = ParsedName.of(name).profile();
         String plain = ParsedName.of(name).withoutProfile();
         boolean isOverridden = profiles.stream().takeWhile(it -> !it.equals(profile))
@@ -132,8 +139,14 @@ final class UnreadableSecrets implements LiveComponent {
         if (deployed != null && deployed.getValue() != null) {
             return deployed.getConfigSourceOrdinal() <= ordinal;
         }
-        return isOwn.test(name) || !schema.declarationsOf(plain).isEmpty() || reads.names().contains(plain)
+        return isOwn(profile) || !schema.declarationsOf(plain).isEmpty() || reads.names().contains(plain)
                 || isReferredTo(plain, state);
+    }
+
+    /** Code may look up a secret of its own application at any time. A store without followers has no other ones. */
+    private boolean isOwn(@Nullable String profile) {
+        boolean isShared = settings.isFollower() || settings.followersPort().isPresent();
+        return !isShared || settings.application().filter(it -> it.equals(profile)).isPresent();
     }
 
     private @Nullable ConfigValue deployed(String name) {

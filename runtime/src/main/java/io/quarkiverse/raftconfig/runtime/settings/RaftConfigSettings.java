@@ -411,9 +411,8 @@ public interface RaftConfigSettings {
         /**
          * Whether the store may end this process when somebody asks for a restart. Set it only if something starts the process
          * again, such as Kubernetes, systemd or Docker, and if the load balancer uses the readiness check of this extension.
-         * The process ends with the exit code 75. It never does in dev mode or in a test. An instance that has never become
-         * ready,
-         * because it could not decrypt a secret, may exit after the repair without this setting.
+         * The process ends with the exit code 75. It never does in dev mode or in a test.
+         * An instance that was never ready, because it lacked a stored value, may exit after the repair without this setting.
          */
         @WithDefault("false")
         boolean supervised();
@@ -700,7 +699,8 @@ public interface RaftConfigSettings {
     interface Health {
         /**
          * When a node is ready. `once`: from the moment when it has had the current values once after its start, until it
-         * stops; a follower that can't get them is ready after five seconds with what it has. `leader`: while it knows a leader
+         * stops or is removed; a follower that can't get them is ready after five seconds with what it has. `leader`: while it
+         * knows a leader
          * and has caught up, so no node is ready without a majority. `state`: as soon as it has data, even without a leader.
          */
         @WithDefault("once")

@@ -132,6 +132,7 @@ class EndedValuesAtStartTest {
         // then it starts, although the leader can't end the secret
         assertThat(nodes.startInProduction(Map.of("c", repaired))).isEmpty();
         assertThat(nodes.raft("c").state().visible().planOf("bank.password")).isNotNull();
+        assertThat(nodes.node("c").endedValues().describe()).contains("bank.password");
     }
 
     private EmbeddedNode follower(String port) {

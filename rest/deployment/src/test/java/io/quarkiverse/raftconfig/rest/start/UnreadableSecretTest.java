@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.not;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +39,7 @@ import io.restassured.response.ValidatableResponse;
 class UnreadableSecretTest {
     private static final String PROPERTIES = "/raft-config/v1/properties/";
     private static final String KEY = "QUARKUS_RAFT_CONFIG_SECRETS_KEY";
+    private static final Map<String, String> OLD_KEY = Map.of(KEY, "the old key that only this test knows");
     private static final Map<String, String> NEW_KEY = Map.of(KEY, "the new key that only this test knows");
 
     @RegisterExtension
@@ -113,8 +116,57 @@ class UnreadableSecretTest {
         }
     }
 
+    @Test
+    void isNotReadyWithATemporaryValueThatTheLeaderCannotEnd() {
+        // given a sale that is over, but ends only together with a secret whose key is lost
+        store("kept.api-key");
+        Instant end;
+        try (Replica replica = run(OLD_KEY)) {
+            replica.request().queryParam("until", "8s").header("If-Match", "*").contentType("application/merge-patch+json")
+                    .body(Map.of("fee", "0", "kept.api-key", "for the sale")).patch("/raft-config/v1/properties").then()
+                    .statusCode(200);
+            end = Instant.now().plusSeconds(8);
+        }
+        await().atMost(Duration.ofMinutes(1)).until(() -> Instant.now().isAfter(end));
+
+        // when the member starts, then it is not ready
+        try (Replica replica = run(Map.of(KEY, NEW_KEY.get(KEY), "KEPT_API_KEY", "of the environment",
+                "QUARKUS_RAFT_CONFIG_STARTUP_TIMEOUT", "10s"))) {
+            readiness(replica).statusCode(503).body("checks[0].data.reason", containsString("temporary value of fee"));
+
+            // when the plan of the secret is cancelled, then the sale ends, and it is ready
+            replica.request().header("If-Match", "*").delete("/raft-config/v1/plans/kept.api-key").then().statusCode(200);
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> readiness(replica).statusCode(200));
+            replica.request().get(PROPERTIES + "fee").then().statusCode(404);
+        }
+    }
+
+    @Test
+    void aSecretThatIsOnlyInTheHistoryIsNotReported() {
+        store("kept.api-key");
+        try (Replica replica = run(OLD_KEY)) {
+            replica.request().header("If-Match", "*").delete(PROPERTIES + "kept.api-key").then().statusCode(200);
+        }
+
+        try (Replica replica = run(NEW_KEY)) {
+            readiness(replica).statusCode(200);
+            assertThat(replica.output()).doesNotContain("RAFTCFG05332");
+        }
+    }
+
+    @Test
+    void aMemberWithoutTheKeyDoesNotAdviseANewOne() {
+        store("kept.api-key");
+
+        try (Replica replica = run(Map.of())) {
+            replica.request().queryParam("secret", true).contentType("text/plain").body("x").put(PROPERTIES + "bank.pin").then()
+                    .body(containsString("as on the other nodes"), not(containsString("openssl")));
+            assertThat(replica.output()).contains("RAFTCFG05332");
+        }
+    }
+
     private void store(String... secrets) {
-        try (Replica replica = run(Map.of(KEY, "the old key that only this test knows"))) {
+        try (Replica replica = run(OLD_KEY)) {
             for (String name : secrets) {
                 replica.request().contentType("text/plain").body("real key").put(PROPERTIES + name).then().statusCode(201);
             }

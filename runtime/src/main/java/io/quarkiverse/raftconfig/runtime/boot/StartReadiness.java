@@ -1,28 +1,27 @@
 package io.quarkiverse.raftconfig.runtime.boot;
 
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.PropertyName;
-
 /**
- * Keeps a starting instance from becoming ready while it uses another value in place of a stored secret. Its node still runs,
- * because only running members can store a lost secret again. Thread-safe.
+ * Keeps a starting instance from becoming ready while it lacks a value: a secret that it can't decrypt, or the one that follows
+ * an ended temporary value. Its node still runs, because only running members can repair that. Thread-safe.
  *
  * <pre>
- * STARTING ── a secret can't be read ──► LACKING ── all are stored again, or removed ──► CHECKING
- *  │    ▲                                                                                  │  │
- *  │    └────────────────────────── it uses the stored values ─────────────────────────────┘  │ it keeps a wrong value
- *  ▼ it has caught up, or was reported as ready                                               ▼
- * RUNNING: it never leaves the load balancer for a stored value                            EXITING
+ * STARTING ── a value is lacking ──► LACKING ── none is lacking any more ──► CHECKING
+ *  │    ▲                                                                     │  │
+ *  │    └───────────────────── it uses the stored values ─────────────────────┘  │ it keeps a wrong value
+ *  ▼ it has caught up, or was reported as ready                                  ▼
+ * RUNNING: it never leaves the load balancer for a stored value               EXITING
  * </pre>
  */
-final class SecretsReadiness {
+final class StartReadiness {
+    /** False without the extension for health checks. Then only a failed start keeps requests away from an instance. */
+    static final boolean CAN_BE_PROBED = hasHealthChecks();
+
     private enum Phase {
         STARTING,
         LACKING,
@@ -31,26 +30,35 @@ final class SecretsReadiness {
         RUNNING
     }
 
-    private final Supplier<Set<String>> unreadable;
+    private final Supplier<@Nullable String> lacking;
     private final BooleanSupplier hasSettled;
     private final Supplier<CompletionStage<Boolean>> usesStoredValues;
     private final Runnable exit;
     private Phase phase;
 
     /**
-     * @param hasLacked whether a secret was unreadable when the application began to read its configuration
-     * @param unreadable the stored secrets that the application would read now, and this node can't decrypt
+     * @param hasLacked whether a value was lacking when the application began to read its configuration
+     * @param lacking describes the values that are lacking now, and the way out; returns null if there are none
      * @param hasSettled whether the node has had the current values
      * @param usesStoredValues finds out whether no place of the application keeps another value
      * @param exit ends the process, so that it is started again; must not block
      */
-    SecretsReadiness(boolean hasLacked, Supplier<Set<String>> unreadable, BooleanSupplier hasSettled,
+    StartReadiness(boolean hasLacked, Supplier<@Nullable String> lacking, BooleanSupplier hasSettled,
             Supplier<CompletionStage<Boolean>> usesStoredValues, Runnable exit) {
         this.phase = hasLacked ? Phase.LACKING : Phase.STARTING;
-        this.unreadable = unreadable;
+        this.lacking = lacking;
         this.hasSettled = hasSettled;
         this.usesStoredValues = usesStoredValues;
         this.exit = exit;
+    }
+
+    private static boolean hasHealthChecks() {
+        try {
+            Class.forName("io.smallrye.health.SmallRyeHealthReporter", false, StartReadiness.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
     }
 
     /** Called after each change, and when the node has caught up. */
@@ -60,7 +68,7 @@ final class SecretsReadiness {
         }
         // First, so that the state which is read next is at least the one with which it has settled.
         boolean isSettled = hasSettled.getAsBoolean();
-        if (!unreadable.get().isEmpty()) {
+        if (lacking.get() != null) {
             phase = Phase.LACKING;
         } else if (phase == Phase.LACKING) {
             phase = Phase.CHECKING;
@@ -86,13 +94,10 @@ final class SecretsReadiness {
         if (phase == Phase.STARTING || phase == Phase.RUNNING) {
             phase = Phase.RUNNING;
             return null;
-        } else if (phase == Phase.LACKING) {
-            return "the application uses other values in place of these stored secrets, which this node can't decrypt: "
-                    + PropertyName.shortened(new TreeSet<>(unreadable.get()), name -> name)
-                    + ". Restart it with their quarkus.raft-config.secrets.key. If that is lost, give all members a new key, "
-                    + "and store the secrets again";
         }
-        return "the application has started without a stored secret, and "
-                + (phase == Phase.EXITING ? "must restart to use it" : "is about to get it");
+        String reason = phase == Phase.LACKING ? lacking.get() : null;
+        return reason != null ? reason
+                : "the application has started without a stored value, and "
+                        + (phase == Phase.EXITING ? "must restart to use it" : "is about to get it");
     }
 }

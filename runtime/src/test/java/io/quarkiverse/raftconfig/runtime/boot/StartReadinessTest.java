@@ -2,20 +2,20 @@ package io.quarkiverse.raftconfig.runtime.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Only a starting instance stays out of the load balancer for a secret that it can't read. */
-class SecretsReadinessTest {
-    private Set<String> unreadable = Set.of();
+class StartReadinessTest {
+    private @Nullable String unreadable;
     private boolean hasSettled;
     private int exits;
     private final CompletableFuture<Boolean> usesStoredValues = new CompletableFuture<>();
 
-    private SecretsReadiness started(boolean hasLacked) {
-        var readiness = new SecretsReadiness(hasLacked, () -> unreadable, () -> hasSettled, () -> usesStoredValues,
+    private StartReadiness started(boolean hasLacked) {
+        var readiness = new StartReadiness(hasLacked, () -> unreadable, () -> hasSettled, () -> usesStoredValues,
                 () -> exits++);
         readiness.update();
         return readiness;
@@ -23,9 +23,9 @@ class SecretsReadinessTest {
 
     @Test
     void aSecretThatArrivesWhileTheNodeCatchesUpKeepsItFromBecomingReady() {
-        SecretsReadiness readiness = started(false);
+        StartReadiness readiness = started(false);
 
-        unreadable = Set.of("db.password");
+        unreadable = "db.password";
         hasSettled = true;
 
         assertThat(readiness.admit()).contains("db.password");
@@ -35,15 +35,15 @@ class SecretsReadinessTest {
     void anInstanceThatHasCaughtUpStaysReadyAndNeverExits() {
         // given an instance that no probe has asked yet
         hasSettled = true;
-        SecretsReadiness readiness = started(false);
+        StartReadiness readiness = started(false);
 
         // when it can't read a new secret, then it is ready
-        unreadable = Set.of("db.password");
+        unreadable = "db.password";
         readiness.update();
         assertThat(readiness.admit()).isNull();
 
         // and the repair does not end it
-        unreadable = Set.of();
+        unreadable = null;
         usesStoredValues.complete(false);
         readiness.update();
         assertThat(exits).isZero();
@@ -51,17 +51,17 @@ class SecretsReadinessTest {
 
     @Test
     void soDoesOneThatWasReportedAsReadyBeforeItHadCaughtUp() {
-        SecretsReadiness readiness = started(false);
+        StartReadiness readiness = started(false);
         assertThat(readiness.admit()).isNull();
 
-        unreadable = Set.of("db.password");
+        unreadable = "db.password";
 
         assertThat(readiness.admit()).isNull();
     }
 
     @Test
     void aRepairDuringTheStartCountsOnlyWhenTheApplicationUsesTheValue() {
-        SecretsReadiness readiness = started(true);
+        StartReadiness readiness = started(true);
         assertThat(readiness.admit()).isNotNull();
 
         usesStoredValues.complete(true);
@@ -71,7 +71,7 @@ class SecretsReadinessTest {
 
     @Test
     void exitsOnceIfItIsNotKnownWhichValuesItUses() {
-        SecretsReadiness readiness = started(true);
+        StartReadiness readiness = started(true);
 
         usesStoredValues.completeExceptionally(new IllegalStateException());
         readiness.update();

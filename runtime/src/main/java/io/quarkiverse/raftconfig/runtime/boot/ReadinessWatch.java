@@ -1,0 +1,53 @@
+package io.quarkiverse.raftconfig.runtime.boot;
+
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+
+import org.jspecify.annotations.Nullable;
+
+import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.state.StateWithTrial;
+import io.quarkiverse.raftconfig.runtime.checks.LocalRestart;
+import io.quarkiverse.raftconfig.runtime.source.LiveComponentRegistry;
+import io.quarkiverse.raftconfig.runtime.usage.OutdatedValueFinder;
+import io.quarkus.runtime.LaunchMode;
+
+/**
+ * Connects a {@link StartReadiness} to an application that has started.
+ *
+ * @param restart null if the application answers no other nodes
+ */
+record ReadinessWatch(EmbeddedNode node, ApplicationStateProvider state, UnreadableSecrets secrets,
+        LiveComponentRegistry components, OutdatedValueFinder outdated, @Nullable LocalRestart restart) {
+
+    /** @param first the values that the application has read first */
+    void start(StateWithTrial first) {
+        boolean hasLacked = secrets.describe(first) != null || !node.endedValues().ends().isEmpty();
+        var readiness = new StartReadiness(hasLacked, this::lacking, node::hasSettled, this::usesStoredValues,
+                this::exitAfterRepair);
+        node.becomesReadyBy(readiness);
+        state.afterEachChange(changed -> readiness.update());
+        node.node().caughtUp().thenRun(() -> node.onNotifier(readiness::update));
+        readiness.update();
+    }
+
+    private @Nullable String lacking() {
+        String unreadable = secrets.describe(state.get());
+        return unreadable != null ? unreadable : node.endedValues().describe();
+    }
+
+    private CompletionStage<Boolean> usesStoredValues() {
+        return components.catchUp().thenApplyAsync(
+                updated -> components.rejections().isEmpty() && outdated.find(name -> true).isEmpty(), node.node().workers());
+    }
+
+    /** The pause lets the write that has repaired the value return. */
+    private void exitAfterRepair() {
+        LocalRestart local = restart;
+        if (local != null && node.settings().launchMode() == LaunchMode.NORMAL) {
+            Duration pause = node.settings().mapping().restart().drainTime();
+            RaftConfigLog.LOG.exitsAfterRepair(node.status().nodeName(), pause.toSeconds());
+            node.later(pause, () -> local.exitFor(node.node().state().revision()));
+        }
+    }
+}
