@@ -104,6 +104,8 @@ public enum ReasonCode {
     REJECTED_BY_MEMBER("is rejected: {text}"),
     UNCHECKED("Nothing was written, because these applications have not checked the values: {applications}. "
             + "They are down, starting or too slow. Try again"),
+    /** Follows the violations of an application that has rejected many writes, or could not run a check. */
+    CHECK_MAY_BE_FAULTY("is rejected by an application whose check may be faulty"),
 
     // Secrets
     MUST_BE_SECRET("is a Secret there, but the members would store and show it in clear text. Write it as a secret, "

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Limits how many writes another application may reject, so that a faulty one can't stop all changes. Thread-safe. */
+/** Limits how many rejections of another application are binding, so that a faulty one can't stop all changes. Thread-safe. */
 final class RejectionRateLimiter {
     private static final long PERIOD_MILLIS = 600_000;
     private static final int OF_ONE_MAX = 10;

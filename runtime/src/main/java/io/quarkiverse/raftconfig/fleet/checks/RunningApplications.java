@@ -47,7 +47,7 @@ import io.quarkiverse.raftconfig.raft.NodeId;
  * <p>
  * The package comment shows the path of a request. {@code runtime.checks.LocalApplication} answers it.
  * <p>
- * An application may be faulty or compromised. So it may delay or reject only a limited number of writes. Writes of its own
+ * An application may be faulty or compromised. So it may delay or block only a limited number of writes. Writes of its own
  * names, {@code %application.x}, have no limit, and wait longer for it. So do writes of secrets that it uses. Thread-safe.
  */
 public final class RunningApplications implements KnownApplications {

@@ -158,10 +158,12 @@ final class WriteCheckRound {
 
     /**
      * @param responses of each build in {@link #parts}
-     * @param mayReject whether one of these applications may reject a write of names that it does not own
+     * @param mayReject whether one of these applications may reject a write of names that it does not own, so
+     *        that no caller can overrule it
      */
     CombinedCheckResults result(Function<ApplicationBuild, FeedResponse> responses, Predicate<Collection<String>> mayReject) {
         Set<CodedViolation> violations = new LinkedHashSet<>();
+        Set<CodedViolation> overruled = new LinkedHashSet<>();
         SortedSet<String> rejecting = new TreeSet<>();
         SortedSet<String> unchecked = new TreeSet<>();
         SortedSet<String> partlyChecked = new TreeSet<>();
@@ -185,11 +187,12 @@ final class WriteCheckRound {
         }
         boolean isAboutUsage = !checkRequest.topic().includes(CheckRequest.Topic.TYPES);
         if (!rejecting.isEmpty() && (isAboutUsage || (!isBinding && !mayReject.test(rejecting)))) {
+            overruled.addAll(violations);
             violations.clear();
             unchecked.addAll(rejecting);
         }
-        return new CombinedCheckResults(List.copyOf(violations), List.copyOf(unchecked), List.copyOf(partlyChecked),
-                checkResults);
+        return new CombinedCheckResults(List.copyOf(violations), isAboutUsage ? List.of() : List.copyOf(overruled),
+                List.copyOf(unchecked), List.copyOf(partlyChecked), checkResults);
     }
 
     private CodedViolation violation(ApplicationBuild build, CodedViolation problem) {

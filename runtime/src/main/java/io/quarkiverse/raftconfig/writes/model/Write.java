@@ -206,6 +206,12 @@ public record Write(Origin origin, WriteKind kind, Cause intent, Transaction tra
                 : Stream.concat(changes.stream(), kind.checkedInternal(this)).map(RecordKind::meant).toList();
     }
 
+    /** Whether it is an undo or a rollback, or approves one. */
+    public boolean goesBack() {
+        Cause.Kind operation = intent.operation().kind();
+        return operation == Cause.Kind.UNDO || operation == Cause.Kind.ROLLBACK;
+    }
+
     /**
      * Whether it is a rollback, or an undo after which its applications have all the values that they had before the undone
      * revision. Such a write is allowed even if it prevents the next start.

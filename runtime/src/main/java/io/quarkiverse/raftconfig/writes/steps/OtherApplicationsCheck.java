@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.writes.steps;
 
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -91,7 +93,20 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
             return hasGaps && lackedLeaderSince(before)
                     ? nodeClient.reading(ReadOptions.LINEARIZABLE, deadline).thenCompose(led -> ask.get())
                     : CompletableFuture.completedFuture(checkResults);
-        }));
+        }).thenApply(checkResults -> upholdingRejections(write, checkResults)));
+    }
+
+    /** Many rejections may as well come from a script that repeats a wrong value, so only the caller can overrule them. */
+    private static CombinedCheckResults upholdingRejections(Write write, CombinedCheckResults checkResults) {
+        if (checkResults.overruled().isEmpty() || write.goesBack()
+                || write.chooses(WriteRule.CHECKED, WriteRule.Choice.ACCEPT)) {
+            return checkResults;
+        }
+        List<CodedViolation> violations = new ArrayList<>(checkResults.overruled());
+        if (write.requires(WriteRule.CHECKED)) {
+            violations.add(ReasonCode.CHECK_MAY_BE_FAULTY.of().at("write"));
+        }
+        throw RejectedWrite.refused(violations);
     }
 
     private boolean lackedLeaderSince(Leadership before) {

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +47,7 @@ import io.quarkiverse.raftconfig.runtime.settings.TestSettings;
 import io.quarkiverse.raftconfig.writes.client.ConfigClient;
 import io.quarkiverse.raftconfig.writes.client.TestWrites;
 import io.quarkiverse.raftconfig.writes.model.Write;
+import io.quarkiverse.raftconfig.writes.model.WriteRule;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 import io.quarkus.runtime.LaunchMode;
 
@@ -178,12 +180,14 @@ class OtherApplicationsTest {
                 values -> CompletableFuture.completedFuture(List.of(ReasonCode.INVALID_VALUE.of("no").at("limit"))));
         awaitFollowers("orders");
 
-        // when it has rejected ten writes, then the next one is done
+        // when it has rejected ten writes, then the caller can overrule it
         for (int i = 0; i < 10; i++) {
             rejection(member, "limit", "5", true);
             rejection(member, "limit", "5", false);
         }
-        write(member, "limit", "5", false);
+        assertThat(rejections(member, "limit", "5", false)).extracting(it -> it.reason().code())
+                .containsExactly("invalid-value", "check-may-be-faulty");
+        write(member, "limit", "5", write -> write.choosing(Map.of(WriteRule.CHECKED, WriteRule.Choice.ACCEPT)));
         assertThat(unchecked).containsExactly("orders");
     }
 
@@ -290,6 +294,10 @@ class OtherApplicationsTest {
     }
 
     private void write(EmbeddedNode through, String name, String value, boolean isDryRun) {
+        write(through, name, value, write -> write.with(Write.Option.DRY_RUN, isDryRun));
+    }
+
+    private void write(EmbeddedNode through, String name, String value, UnaryOperator<Write> options) {
         WriteValidator validator = new WriteValidator(through.settings().writeLimits(),
                 (any, other) -> List.of(), through.encryption());
         ConfigClient client = new ConfigClient(through.fleet(), validator,
@@ -297,7 +305,7 @@ class OtherApplicationsTest {
                 1);
         Transaction transaction = new Transaction("test", null, null,
                 List.of(new Transaction.Change(name, value, Expectation.none())));
-        unchecked.addAll(client.write(TestWrites.change(transaction, TIMEOUT).with(Write.Option.DRY_RUN, isDryRun)).await()
+        unchecked.addAll(client.write(options.apply(TestWrites.change(transaction, TIMEOUT))).await()
                 .indefinitely().checkResults().unchecked());
     }
 

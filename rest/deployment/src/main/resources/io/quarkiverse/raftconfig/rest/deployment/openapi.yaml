@@ -4633,6 +4633,7 @@ components:
         | `rejected-by-application` | | A running application rejects the write, and the caller may not learn why. |
         | `rejected-by-member` | | A member does not allow this write of a follower, or has an earlier version and gives no code. |
         | `unchecked` | `applications` | These applications have not checked the values. |
+        | `check-may-be-faulty` | | The other violations come from an application that may be faulty. `unchecked=accept` overrules it. |
         | `must-be-secret` | | An application declares a secret, but the store would show the value. |
         | `password-in-value` | | A value contains a password, and the write does not say whether it is secret. |
         | `secret-compared` | | The write compares the value of a secret. |
@@ -4711,7 +4712,7 @@ components:
         fixed-by-build, needs-application, misspelled-setting, no-such-component, unconfirmed-setting, unmapped-name, unknown-name,
         unused-name, wrong-type, value-empty, constraint-violated, type-not-loadable, invalid-value, invalid-log-level, value-encrypted,
         value-has-expression, not-unicode, value-too-large, limit-exceeded, flag-type-changed, same-flag, required-to-start,
-        group-incomplete, prevents-start, same-setting, rejected-by-application, rejected-by-member, unchecked, must-be-secret,
+        group-incomplete, prevents-start, same-setting, rejected-by-application, rejected-by-member, unchecked, check-may-be-faulty, must-be-secret,
         password-in-value,
         secret-compared, secret-exists, secret-rolled-back, secret-needs-key, key-unavailable, secret-withheld, secret-uncovered,
         secret-unreadable, secret-reader-silent, no-such-token, trial-required, trial-required-later, trial-needs-restart, trial-objected, trial-unjudged,

@@ -21,12 +21,13 @@ import io.quarkiverse.raftconfig.rejection.CodedViolation;
  * {@link CheckResult} of each build that accepts it.
  *
  * @param violations why they reject it; each names its application. They are not sent to a follower, whose write fails instead
+ * @param overruled the violations of applications that may be faulty. These count as unchecked if the write is made anyway
  * @param unchecked the applications that have no running instance, could not be asked, or did not answer in time
  * @param partlyChecked the applications that have made only some of their checks
  * @param byBuild has each build that may read one of the names; null if nobody was asked
  */
-public record CombinedCheckResults(List<CodedViolation> violations, List<String> unchecked, List<String> partlyChecked,
-        @Nullable SortedMap<ApplicationBuild, CheckResult> byBuild) {
+public record CombinedCheckResults(List<CodedViolation> violations, List<CodedViolation> overruled, List<String> unchecked,
+        List<String> partlyChecked, @Nullable SortedMap<ApplicationBuild, CheckResult> byBuild) {
 
     public static final CombinedCheckResults NOT_ASKED = new CombinedCheckResults(List.of(), List.of(), null);
 
@@ -34,6 +35,7 @@ public record CombinedCheckResults(List<CodedViolation> violations, List<String>
 
     public CombinedCheckResults {
         violations = List.copyOf(violations);
+        overruled = List.copyOf(overruled);
         unchecked = List.copyOf(unchecked);
         partlyChecked = List.copyOf(partlyChecked);
     }
@@ -41,18 +43,18 @@ public record CombinedCheckResults(List<CodedViolation> violations, List<String>
     /** Of a write that no application rejects. */
     public CombinedCheckResults(List<String> unchecked, List<String> partlyChecked,
             @Nullable SortedMap<ApplicationBuild, CheckResult> byBuild) {
-        this(List.of(), unchecked, partlyChecked, byBuild);
+        this(List.of(), List.of(), unchecked, partlyChecked, byBuild);
     }
 
     /** The same, with {@code first} before its violations. */
     public CombinedCheckResults alsoRejected(List<CodedViolation> first) {
-        return new CombinedCheckResults(Stream.concat(first.stream(), violations.stream()).toList(), unchecked, partlyChecked,
-                byBuild);
+        return new CombinedCheckResults(Stream.concat(first.stream(), violations.stream()).toList(), overruled, unchecked,
+                partlyChecked, byBuild);
     }
 
     public CombinedCheckResults alsoUnchecked(Collection<String> applications) {
         return applications.isEmpty() ? this
-                : new CombinedCheckResults(violations,
+                : new CombinedCheckResults(violations, overruled,
                         Stream.concat(unchecked.stream(), applications.stream()).distinct().sorted().toList(),
                         partlyChecked, byBuild);
     }
@@ -60,7 +62,7 @@ public record CombinedCheckResults(List<CodedViolation> violations, List<String>
     /** Applications that have not completed a {@code second} check of the same write count as partly checked. */
     public CombinedCheckResults withGapsOf(CombinedCheckResults second) {
         return second.byBuild == null ? this
-                : new CombinedCheckResults(violations, unchecked,
+                : new CombinedCheckResults(violations, overruled, unchecked,
                         Stream.of(partlyChecked, second.partlyChecked, second.unchecked).flatMap(List::stream)
                                 .filter(application -> !unchecked.contains(application)).distinct().sorted().toList(),
                         byBuild);
