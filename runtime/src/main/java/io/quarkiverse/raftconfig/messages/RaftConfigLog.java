@@ -713,12 +713,6 @@ public interface RaftConfigLog extends BasicLogger {
             + "MultiProvider with the bean FlagProvider.")
     void otherDefaultProvider(String provider, String domain);
 
-    @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 5334, value = "%s: secret only because a mapping of this application declares a Secret. Nodes with another application "
-            + "or version may not know that, and then store and show the value in CLEAR TEXT. Write it with secret=true, or add the name to "
-            + "quarkus.raft-config.names.secret on all nodes. That setting replaces the default, so list your other secrets too.")
-    void secretByTypeOnly(String names);
-
     @Message(id = 5430, value = "The credentials provider has no login for \"%1$s\", so its clients can't connect. "
             + "Store both %1$s.user and %1$s.password, or deploy the application with %2$s.")
     IllegalStateException noLogin(String name, String settings);

@@ -12,7 +12,6 @@ import jakarta.validation.Validator;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.node.FailedStartCleanup;
-import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
 import io.quarkiverse.raftconfig.cluster.ports.RaftStore;
 import io.quarkiverse.raftconfig.fleet.checks.QueryableApplication;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
@@ -300,8 +299,6 @@ public final class StartSequence {
         node.onNotifier(() -> {
             reports.reportConstraints();
             node.fleet().runs(application);
-            NodeEventLoop.unlessStopped(
-                    () -> TypedSecretWarning.watch(node.fleet(), sourceParts().schema(), node.nameRules(), node::later));
         });
     }
 

@@ -92,7 +92,7 @@ public record CheckRequestEvaluator(CheckRequest checkRequest, LocalValueChecks 
     }
 
     private boolean wouldBeRevealed(String name) {
-        return hasName && checkRequest.topic().includes(CheckRequest.Topic.NEW_VALUES) && usageReporter.schema().isSecret(name)
+        return checkRequest.topic().includes(CheckRequest.Topic.NEW_VALUES) && usageReporter.schema().isSecret(name)
                 && !checkRequest.secrets().contains(name);
     }
 
