@@ -697,8 +697,8 @@ public interface RaftConfigLog extends BasicLogger {
     void secretUnreadable(String nodeId, String name, String reason);
 
     @LogMessage(level = Logger.Level.WARN)
-    @Message(id = 5333, value = "The constraints of %s in %s could not be checked before it was written: %s. They are checked "
-            + "when the application starts, so an invalid value can prevent a start.")
+    @Message(id = 5333, value = "The constraints of %s in %s could not be checked: %s. A new value for which this "
+            + "happens is rejected. If that value is valid, correct the constraint or its validator.")
     void constraintsNotChecked(String name, String declaredIn, String failure);
 
     @LogMessage(level = Logger.Level.WARN)

@@ -80,6 +80,7 @@ public enum ReasonCode {
     CONSTRAINT_VIOLATED("{text}: declared by {declaredBy}", "constraint", "explanation", "ownMessage"),
     TYPE_NOT_LOADABLE("can't be checked: the application can't load {type}, which {declaredBy} declares. In a native "
             + "executable, add it to @RegisterForReflection"),
+    CONSTRAINT_NOT_CHECKED("can't be checked, because a constraint of {declaredBy} throws an exception"),
     /** An extension rejects the value, for instance that of a flag or of an HTTP header. */
     INVALID_VALUE("{text}"),
     INVALID_LOG_LEVEL("must be a log level: {values}"),

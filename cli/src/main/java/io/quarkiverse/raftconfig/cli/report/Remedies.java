@@ -36,6 +36,7 @@ public record Remedies(Set<String> options, String body) {
             remedy("unused-name", "To import it anyway, add --accept=unused."),
             remedy("unchecked", "To store the values anyway, add --accept=unchecked."),
             remedy("check-may-be-faulty", "To store the values anyway, add --accept=unchecked."),
+            remedy("constraint-not-checked", "To store the values anyway, add --accept=unchecked."),
             remedy("group-incomplete", "To change several properties in one write, add --and."),
             // Secrets
             remedy("must-be-secret", "To write it as a secret, add --secret, and pass the value on standard input."),

@@ -179,6 +179,9 @@ final class WriteCheckRound {
                 if (!checked.checkResult().isComplete()) {
                     partlyChecked.add(application);
                 }
+            } else if (checked.problems().stream().allMatch(it -> it.reason().is(ReasonCode.CONSTRAINT_NOT_CHECKED))) {
+                unchecked.add(application);
+                checked.problems().stream().limit(PROBLEMS_MAX).forEach(it -> overruled.add(violation(build, it)));
             } else {
                 rejecting.add(application);
                 checked.problems().stream().limit(PROBLEMS_MAX).forEach(it -> violations.add(violation(build, it)));

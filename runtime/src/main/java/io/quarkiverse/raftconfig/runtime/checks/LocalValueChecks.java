@@ -64,6 +64,7 @@ public record LocalValueChecks(Schema schema, PropertyUsageAnalyzer usageAnalyze
         }
         Set<CodedReason> problems = new LinkedHashSet<>(values.problemsOfBooleans(name, value));
         nextStart.propertiesTaking(name, value).forEach(it -> problems.addAll(values.problemsOfBooleans(it, value)));
+        problems.addAll(values.uncheckedConstraints(name, value));
         return List.copyOf(problems);
     }
 

@@ -34,7 +34,7 @@ import io.quarkiverse.raftconfig.rejection.ReasonCode;
 
 /** Checks a value against the constraints of the place that declares it, with the application's validator. */
 record ConstraintChecker(Validator validator, ClassLoader application) {
-    /** @return the violated constraints, without the value */
+    /** @return the violated constraints, without the value, or {@link ReasonCode#CONSTRAINT_NOT_CHECKED} */
     List<CodedReason> broken(PropertyDeclaration declaration, Object value) {
         if (declaration.constraints().isEmpty()) {
             return List.of();
@@ -58,7 +58,7 @@ record ConstraintChecker(Validator validator, ClassLoader application) {
                     .toList();
         } catch (ReflectiveOperationException | LinkageError | ValidationException e) {
             RaftConfigLog.LOG.constraintsNotChecked(declaration.name(), declaration.declaredIn(), e.getClass().getName());
-            return List.of();
+            return List.of(ReasonCode.CONSTRAINT_NOT_CHECKED.of(declaration.declaredBy()));
         }
     }
 

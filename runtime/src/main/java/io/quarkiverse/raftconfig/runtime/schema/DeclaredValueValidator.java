@@ -35,6 +35,8 @@ public final class DeclaredValueValidator {
     private final AllowedValues allowed;
     private final ConfigBuilderSettings builderSettings;
     private final boolean validatesUnknown;
+    /** The places where a constraint has thrown an exception. Only their values are validated twice. */
+    private final Set<PropertyDeclaration> throwing = ConcurrentHashMap.newKeySet();
 
     private record CachedConverters(ValueConversion conversion, Map<PropertyDeclaration, Optional<Converter<?>>> known) {
         CachedConverters(ValueConversion conversion) {
@@ -93,7 +95,7 @@ public final class DeclaredValueValidator {
      * hidden from this application.
      */
     public List<CodedReason> problemsWhereDeclared(String name, String value) {
-        return problems(name, value, place -> true, asRead);
+        return withoutUnchecked(problems(name, value, place -> true, asRead));
     }
 
     /**
@@ -101,7 +103,20 @@ public final class DeclaredValueValidator {
      * a problem too. The application can read such a word, so this is only for values that the store has not accepted before.
      */
     public List<CodedReason> problemsOfBooleans(String name, String value) {
-        return problems(name, value, place -> place.type().hasBoolean(), withStrictBooleans);
+        return withoutUnchecked(problems(name, value, place -> place.type().hasBoolean(), withStrictBooleans));
+    }
+
+    /**
+     * For a value in which {@link #problemsWhereDeclared} has found no problem: the places whose constraints could not judge
+     * it. Like {@link #problemsOfBooleans}, this is only for values that the store has not accepted before.
+     */
+    public List<CodedReason> uncheckedConstraints(String name, String value) {
+        return throwing.isEmpty() ? List.of() : problems(name, value, throwing::contains, asRead);
+    }
+
+    private static List<CodedReason> withoutUnchecked(List<CodedReason> problems) {
+        return problems.isEmpty() ? problems
+                : problems.stream().filter(it -> !it.is(ReasonCode.CONSTRAINT_NOT_CHECKED)).toList();
     }
 
     private List<CodedReason> problems(String name, String value, Predicate<PropertyDeclaration> isChecked,
@@ -172,7 +187,11 @@ public final class DeclaredValueValidator {
             return declaration.optional() ? List.of()
                     : List.of(mismatch(ReasonCode.VALUE_EMPTY, declaration));
         }
-        return constraints.broken(declaration, converted);
+        List<CodedReason> broken = constraints.broken(declaration, converted);
+        if (!broken.isEmpty() && broken.getFirst().is(ReasonCode.CONSTRAINT_NOT_CHECKED)) {
+            throwing.add(declaration);
+        }
+        return broken;
     }
 
     private CodedReason mismatch(ReasonCode code, PropertyDeclaration declaration) {

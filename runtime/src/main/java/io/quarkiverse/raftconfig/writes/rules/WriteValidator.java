@@ -33,6 +33,7 @@ import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
 import io.quarkiverse.raftconfig.writes.model.WriteErrors;
+import io.quarkiverse.raftconfig.writes.model.WriteRule;
 
 /** What the settings and the application on this node allow: names, values and sizes. No message contains a value. */
 public record WriteValidator(WriteLimits limits, ApplicationChecks values, SecretEncryption encryption) {
@@ -74,7 +75,9 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
             return tooLarge.violations().get(0).reason();
         }
         List<CodedViolation> violations = new ArrayList<>();
-        addProblems(violations, meant, (name, value) -> problemsOfNewValue(name, value, acceptsUnknown), names()::isSecret);
+        // The rules of the import decide about a value that can't be checked.
+        addProblems(violations, meant, (name, value) -> problemsOfNewValue(name, value, acceptsUnknown, true),
+                names()::isSecret);
         return violations.isEmpty() ? null
                 : violations.get(0).reason()
                         .withMessage(violations.stream().map(CodedViolation::message).collect(Collectors.joining("; ")));
@@ -108,15 +111,18 @@ public record WriteValidator(WriteLimits limits, ApplicationChecks values, Secre
     /** {@link WriteRule#NEW_VALUES}. */
     void checkNewValues(Write write, WriteContext context) {
         boolean mayBeNew = write.kind().policy().hasNewValues();
+        boolean acceptsUnchecked = write.goesBack() || write.chooses(WriteRule.CHECKED, WriteRule.Choice.ACCEPT);
         check(write, context, (name, value) -> mayBeNew && !isStoredOrPlanned(name, value, context.visible())
-                ? problemsOfNewValue(name, value, write.acceptsUnknownNames())
+                ? problemsOfNewValue(name, value, write.acceptsUnknownNames(), acceptsUnchecked)
                 : problems(name, value, true), IMPORT_VIOLATIONS_MAX);
         checkFlags(write, context);
     }
 
-    private List<CodedReason> problemsOfNewValue(String name, String value, boolean acceptsUnknown) {
+    private List<CodedReason> problemsOfNewValue(String name, String value, boolean acceptsUnknown, boolean acceptsUnchecked) {
         List<CodedReason> problems = problems(name, value, acceptsUnknown);
-        return problems.isEmpty() ? values.likelyMistakes(name, value) : problems;
+        List<CodedReason> all = problems.isEmpty() ? values.likelyMistakes(name, value) : problems;
+        return all.isEmpty() || !acceptsUnchecked ? all
+                : all.stream().filter(it -> !it.is(ReasonCode.CONSTRAINT_NOT_CHECKED)).toList();
     }
 
     /** An unknown name below a mapping does no harm, because the config source hides it from this build. */

@@ -4617,6 +4617,7 @@ components:
         | `value-empty` | `allowed`, `declaredBy`, `type`, `expected`? | The value is empty, but required. The arguments are those of `wrong-type`. |
         | `constraint-violated` | `declaredBy`, `constraint`?, `explanation`?, `ownMessage`? | The value violates `constraint`, a `Constraint`. `explanation` is its own message, if that can't contain the value. `ownMessage` is `true` if the application has written that message. |
         | `type-not-loadable` | `type`, `declaredBy` | The application can't load the declared type. |
+        | `constraint-not-checked` | `declaredBy` | The validator of a constraint throws an exception. `unchecked=accept` stores the value anyway. |
         | `invalid-value` | | An extension rejects the value, for instance that of a flag or of an HTTP header. |
         | `invalid-log-level` | `values` | The value is not a log level. |
         | `value-encrypted` | | The value has the form in which the store keeps secrets. |
@@ -4710,7 +4711,7 @@ components:
         name-empty, name-too-long, name-syntax, name-needs-quotes, name-reserved,
         name-of-proposal, protected, protected-setting, protected-unless-opened, protected-for-others, protected-by-reference,
         fixed-by-build, needs-application, misspelled-setting, no-such-component, unconfirmed-setting, unmapped-name, unknown-name,
-        unused-name, wrong-type, value-empty, constraint-violated, type-not-loadable, invalid-value, invalid-log-level, value-encrypted,
+        unused-name, wrong-type, value-empty, constraint-violated, type-not-loadable, constraint-not-checked, invalid-value, invalid-log-level, value-encrypted,
         value-has-expression, not-unicode, value-too-large, limit-exceeded, flag-type-changed, same-flag, required-to-start,
         group-incomplete, prevents-start, same-setting, rejected-by-application, rejected-by-member, unchecked, check-may-be-faulty, must-be-secret,
         password-in-value,
