@@ -98,6 +98,8 @@ public enum ReasonCode {
     REQUIRED_TO_START("is required by {declaredBy} to start, and no config source would have a value"),
     GROUP_INCOMPLETE("is required by {declaredBy} to start, and no config source would have a value. Write or remove "
             + "all parts that belong together in one write"),
+    REQUIRED_TO_READ("is read by {declaredBy}, which would fail, because no config source would have a value. Set another "
+            + "value, or first release the application with a default value or an Optional"),
     /** The application could not start after the write. */
     PREVENTS_START("{text}"),
     SAME_SETTING("is the same setting as {name}. Write only that name, or remove it in the same write"),

@@ -115,7 +115,10 @@ public record CheckRequestEvaluator(CheckRequest checkRequest, LocalValueChecks 
     public List<CodedViolation> problemsOfNextStart(DecryptedState state, List<CodedViolation> ofPlaceholders) {
         List<Change> changes = checkRequest.changes().stream()
                 .filter(change -> ofPlaceholders.stream().noneMatch(problem -> problem.name().equals(change.name()))).toList();
-        return new NextStartRule(checks).problems(changes, checkRequest.isTemporary(), state);
+        NextStartRule rule = new NextStartRule(checks);
+        List<CodedViolation> problems = rule.problems(changes, checkRequest.isTemporary(), state);
+        return problems.isEmpty() && checkRequest.topic() == CheckRequest.Topic.NEW_VALUES ? rule.lostValues(changes, state)
+                : problems;
     }
 
     /** Whether the write approves a proposal of earlier values that had problems when it was made: it may be a rollback. */

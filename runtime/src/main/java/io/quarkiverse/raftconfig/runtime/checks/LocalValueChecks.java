@@ -109,6 +109,11 @@ public record LocalValueChecks(Schema schema, PropertyUsageAnalyzer usageAnalyze
     }
 
     @Override
+    public List<CodedViolation> lostValues(List<Change> changes, HypotheticalState before) {
+        return nextStart.lostValues(changes.stream().filter(it -> !isOfAnotherApplication(it.name())).toList(), before);
+    }
+
+    @Override
     public @Nullable String whyUnused(String name) {
         if (usageAnalyzer.isUseUnknown(name)) {
             String similar = usageAnalyzer.nearest(name);

@@ -27,9 +27,7 @@ record InjectionCheck(PropertyDeclaration point, AffectedNames affected, Hypothe
     public List<CodedViolation> problems(HypotheticalState state, boolean quick) {
         return config.showing(state, () -> {
             Set<String> names = names(state, quick);
-            boolean isMissing = point.defaultValue() == null && names.stream().noneMatch(this::hasValue)
-                    && !hasValue(point.name());
-            if (isMissing) {
+            if (isMissing(names)) {
                 return point.required() ? List.of(StartupCheck.missing(point.name(), point.declaredBy())) : List.of();
             }
             return canBeInjected(names) ? List.of()
@@ -37,6 +35,22 @@ record InjectionCheck(PropertyDeclaration point, AffectedNames affected, Hypothe
                             "can't be used by " + point.declaredBy() + ", which declares " + point.type() + " for "
                                     + PropertyName.printable(point.name()) + ": a key, an element or the value does not fit"));
         });
+    }
+
+    /** Whether a read of the property fails in {@code state}, because it has no value. */
+    boolean failsForLackOfValue(HypotheticalState state) {
+        return config.showing(state, () -> {
+            Set<String> names = names(state, false);
+            return isMissing(names) && !canBeInjected(names);
+        });
+    }
+
+    boolean canBeRead(HypotheticalState state) {
+        return config.showing(state, () -> canBeInjected(names(state, false)));
+    }
+
+    private boolean isMissing(Set<String> names) {
+        return point.defaultValue() == null && names.stream().noneMatch(this::hasValue) && !hasValue(point.name());
     }
 
     private Set<String> names(HypotheticalState state, boolean quick) {

@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.properties.name.StorableSettings.Setting;
 import io.quarkiverse.raftconfig.properties.state.DecryptedState;
 import io.quarkiverse.raftconfig.properties.state.HypotheticalState;
 import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigValidator;
 
@@ -41,6 +42,8 @@ public final class NextStartSimulator {
     private final Map<String, List<MappingGroup>> groupsByPrefix;
     private final Map<String, List<ConfigClass>> platformByPrefix;
     private final Map<String, List<PropertyDeclaration>> pointsByName;
+    /** Each {@code Supplier}, {@code Provider} and {@code Instance} that needs a value, though the start does not. */
+    private final List<PropertyDeclaration> readLater;
     private final DeclaredSettings settings;
 
     /** @param validator checks the constraints of mappings */
@@ -60,15 +63,21 @@ public final class NextStartSimulator {
                 .collect(Collectors.groupingBy(ConfigClass::getPrefix));
         this.pointsByName = schema.declarations().stream().filter(it -> it.has(DeclarationTrait.INJECTED))
                 .collect(Collectors.groupingBy(PropertyDeclaration::name));
+        this.readLater = schema.declarations().stream()
+                .filter(it -> it.has(DeclarationTrait.INJECTED) && !it.required() && !it.optional()
+                        && it.defaultValue() == null)
+                .toList();
     }
 
     /**
-     * Whether {@link #problems} could find one. Not if the value is fine with nothing else stored, and no other stored value
+     * Whether {@link #problems} or {@link #lostValues} could find one. Not if the value is fine with nothing else stored, and
+     * no other stored value
      * can change that: then a write does not have to read the state. Never blocks, because it is called on event loops.
      */
     public boolean mayDependOn(Change change) {
         List<Change> alone = List.of(change);
-        if (!dependents.areCurrent() || config.mayReplaceList(change)) {
+        if (!dependents.areCurrent() || config.mayReplaceList(change)
+                || readLater.stream().anyMatch(it -> removes(change, it))) {
             return true;
         }
         List<StartupCheck> checks = checksFor(alone);
@@ -90,6 +99,28 @@ public final class NextStartSimulator {
         dependents.refresh();
         return checksFor(config.withReplacedLists(changes, before, after)).stream()
                 .flatMap(check -> newProblems(check, before, after).stream()).distinct().toList();
+    }
+
+    /**
+     * The places that the start does not read, and that would lose their only value by {@code changes}. A value that can't be
+     * read anyway may be removed. May block.
+     */
+    public List<CodedViolation> lostValues(List<Change> changes, HypotheticalState before) {
+        List<PropertyDeclaration> points = readLater.stream()
+                .filter(it -> changes.stream().anyMatch(change -> removes(change, it)))
+                .toList();
+        if (points.isEmpty()) {
+            return List.of();
+        }
+        HypotheticalState after = before.after(changes);
+        AffectedNames affected = new AffectedNames(changes, dependents);
+        return points.stream().map(it -> new InjectionCheck(it, affected, config))
+                .filter(it -> it.failsForLackOfValue(after) && it.canBeRead(before)).map(InjectionCheck::point)
+                .map(it -> affected.violation(it.name(), ReasonCode.REQUIRED_TO_READ.of(it.declaredBy()))).toList();
+    }
+
+    private static boolean removes(Change change, PropertyDeclaration point) {
+        return change.value() == null && ParsedName.isBelow(point.name(), ParsedName.of(change.name()).withoutProfile());
     }
 
     /**

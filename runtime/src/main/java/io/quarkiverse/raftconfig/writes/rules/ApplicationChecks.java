@@ -60,7 +60,7 @@ public interface ApplicationChecks {
         return ParsedName.of(name).withoutProfile();
     }
 
-    /** Whether {@link #problemsOfNextStart} could find one because of {@code change}. Must not block. */
+    /** Whether {@link #problemsOfNextStart} or {@link #lostValues} could find one because of {@code change}. Must not block. */
     default boolean mayPreventNextStart(Change change) {
         return false;
     }
@@ -70,6 +70,11 @@ public interface ApplicationChecks {
      * May block.
      */
     default List<CodedViolation> problemsOfNextStart(List<Change> changes, HypotheticalState before) {
+        return List.of();
+    }
+
+    /** The reads after the start that would fail, because {@code changes} remove their only value. May block. */
+    default List<CodedViolation> lostValues(List<Change> changes, HypotheticalState before) {
         return List.of();
     }
 

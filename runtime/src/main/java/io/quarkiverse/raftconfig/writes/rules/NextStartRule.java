@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.writes.model.WriteContext;
 
 /**
  * {@link WriteRule#NEXT_START}: rejects a write if the application on this node could start before it, but not after it. The
- * time after the planned ends counts too.
+ * time after the planned ends counts too. A new change must also leave a value for what the application reads later.
  */
 public record NextStartRule(ApplicationChecks values) {
     private static final String AFTER_ENDS = ". This concerns the time after the planned end of a temporary value";
@@ -59,9 +59,18 @@ public record NextStartRule(ApplicationChecks values) {
         boolean isTemporary = write.schedule().until() != null;
         DecryptedState state = context.decrypted();
         List<CodedViolation> problems = problems(changes, isTemporary, state);
+        if (problems.isEmpty() && write.kind().policy().hasNewValues() && !write.goesBack()) {
+            return lostValues(changes, state);
+        }
         long proposal = write.proposalWithoutCause(context);
         return exemptsRollback && !problems.isEmpty() && proposal != 0
                 && isProposedRollback(proposal, changes, isTemporary, state) ? List.of() : problems;
+    }
+
+    /** As {@link ApplicationChecks#lostValues}. Not for an undo or a rollback, which may have to remove a first value. */
+    public List<CodedViolation> lostValues(List<Change> changes, DecryptedState state) {
+        return values.lostValues(changes.stream().filter(it -> RecordKind.isProperty(it.name())).toList(),
+                state.after(List.of()));
     }
 
     /**

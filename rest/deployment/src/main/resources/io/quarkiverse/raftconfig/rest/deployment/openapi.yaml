@@ -4629,6 +4629,7 @@ components:
         | `same-flag` | `name` | The flag is stored as `name` already. |
         | `required-to-start` | `declaredBy` | The application could not start without the property. |
         | `group-incomplete` | `declaredBy` | A mapping would lack this required part. |
+        | `required-to-read` | `declaredBy` | A `Supplier`, `Provider` or `Instance` would lose its only value. |
         | `prevents-start` | | The application could not start after the write. |
         | `same-setting` | `name` | The setting is stored as `name` already. |
         | `rejected-by-application` | | A running application rejects the write, and the caller may not learn why. |
@@ -4713,7 +4714,7 @@ components:
         fixed-by-build, needs-application, misspelled-setting, no-such-component, unconfirmed-setting, unmapped-name, unknown-name,
         unused-name, wrong-type, value-empty, constraint-violated, type-not-loadable, constraint-not-checked, invalid-value, invalid-log-level, value-encrypted,
         value-has-expression, not-unicode, value-too-large, limit-exceeded, flag-type-changed, same-flag, required-to-start,
-        group-incomplete, prevents-start, same-setting, rejected-by-application, rejected-by-member, unchecked, check-may-be-faulty, must-be-secret,
+        group-incomplete, required-to-read, prevents-start, same-setting, rejected-by-application, rejected-by-member, unchecked, check-may-be-faulty, must-be-secret,
         password-in-value,
         secret-compared, secret-exists, secret-rolled-back, secret-needs-key, key-unavailable, secret-withheld, secret-uncovered,
         secret-unreadable, secret-reader-silent, no-such-token, trial-required, trial-required-later, trial-needs-restart, trial-objected, trial-unjudged,
