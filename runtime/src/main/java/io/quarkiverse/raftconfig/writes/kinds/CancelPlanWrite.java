@@ -5,7 +5,9 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.Expectation;
 import io.quarkiverse.raftconfig.PlannedChange;
+import io.quarkiverse.raftconfig.Property;
 import io.quarkiverse.raftconfig.properties.command.Outcome;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
@@ -43,6 +45,22 @@ public final class CancelPlanWrite extends TransactionWrite {
     @Override
     public boolean mayNeedApproval(Write write) {
         return write.internal().stream().anyMatch(it -> Plans.isEnd(it.name()));
+    }
+
+    /**
+     * To cancel an end is like a lasting write of the present value, which must fit what the other ends bring back. A value
+     * that this node can't decrypt is not checked.
+     */
+    @Override
+    public @Nullable Write checkedAs(Write write, WriteContext context) {
+        List<String> ending = context.visible().plans().stream().filter(it -> it.kind() == PlannedChange.Kind.END)
+                .map(PlannedChange::name).toList();
+        Property stored = context.stored().find(name);
+        Property clear = stored == null ? null : context.encryption().clear(stored);
+        if (!ending.contains(name) || ending.size() == 1 || (stored != null && clear == null)) {
+            return null;
+        }
+        return write.changing(List.of(new Transaction.Change(name, clear == null ? null : clear.value(), Expectation.none())));
     }
 
     @Override

@@ -87,6 +87,11 @@ public abstract class WriteKind {
         return true;
     }
 
+    /** The write that {@link WriteRule#NEXT_START} and the other applications check in its place; null if they check none. */
+    public @Nullable Write checkedAs(Write write, WriteContext context) {
+        return write;
+    }
+
     /** Whether the rules check the property {@code name} and its value. */
     public boolean validates(String name, NameRules names) {
         return true;

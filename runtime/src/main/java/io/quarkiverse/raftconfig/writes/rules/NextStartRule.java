@@ -31,7 +31,11 @@ public record NextStartRule(ApplicationChecks values) {
     }
 
     /** May block. */
-    void check(Write write, WriteContext context) {
+    void check(Write asked, WriteContext context) {
+        Write write = asked.kind().checkedAs(asked, context);
+        if (write == null) {
+            return;
+        }
         boolean isExempt = write.origin() != Write.Origin.FOLLOWER && write.returnsToEarlierState(context);
         List<CodedViolation> problems = isExempt ? List.of() : problems(write, context, true);
         if (problems.isEmpty()) {

@@ -1,6 +1,5 @@
 package io.quarkiverse.raftconfig.writes.steps;
 
-import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +11,7 @@ import io.quarkiverse.raftconfig.properties.command.Cause;
 import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.raft.Leadership;
 import io.quarkiverse.raftconfig.rejection.CodedViolation;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.call.Deadline;
 import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
@@ -33,8 +33,8 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
 
     /** Asks them, and checks the rules that need their check results. */
     <R> CompletableFuture<R> ask(PendingWrite pending, WriteContext context, Pipeline<R> next) {
-        Write write = pending.write;
-        if (write.kind().policy().topic() == null) {
+        Write write = pending.write.kind().checkedAs(pending.write, context);
+        if (write == null || write.kind().policy().topic() == null) {
             return next.run(pending, context);
         }
         return checkResults(write, context, pending.deadline).thenAccept(checkResults -> {
