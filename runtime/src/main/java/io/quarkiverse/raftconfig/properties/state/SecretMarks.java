@@ -1,5 +1,6 @@
 package io.quarkiverse.raftconfig.properties.state;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -101,6 +102,20 @@ public record SecretMarks(TreePMap<String, Boolean> byKey, TreePMap<String, Inte
         int count = countByProfile.getOrDefault(profile, 0) + (byKey.containsKey(key) ? 0 : 1);
         return count > NAMES_OF_PROFILE_MAX ? this
                 : new SecretMarks(byKey.plus(key, isSecret), countByProfile.plus(profile, count), areStored);
+    }
+
+    /** Whether this many further marks fit, whatever their profiles are. */
+    public boolean haveRoomFor(int count) {
+        return byKey.size() + count <= NAMES_OF_PROFILE_MAX;
+    }
+
+    /** Those of {@code names} for whose marks there is no room, if all of them are encrypted now. */
+    public List<String> withoutRoom(List<String> names) {
+        List<String> unmarked = names.stream().filter(it -> !byKey.containsKey(keyOf(it))).toList();
+        Map<String, Integer> counts = new HashMap<>();
+        unmarked.stream().map(SecretMarks::profileOf)
+                .forEach(it -> counts.put(it, counts.getOrDefault(it, countByProfile.getOrDefault(it, 0)) + 1));
+        return unmarked.stream().filter(it -> counts.getOrDefault(profileOf(it), 0) > NAMES_OF_PROFILE_MAX).toList();
     }
 
     /** Whether somebody has written exactly this name with {@code secret=false}, and nobody has encrypted it since. */

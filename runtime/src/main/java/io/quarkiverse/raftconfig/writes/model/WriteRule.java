@@ -41,7 +41,7 @@ public enum WriteRule {
 
     /** A new value needs a member whose data outlasts its process, and that is not one of several separate stores. */
     DURABLE(Stage.AFTER_READ),
-    /** In production, a name becomes a stored secret only with a key. */
+    /** In production, a name becomes a stored secret only with a key. The store must be able to remember that. */
     NEW_SECRETS(Stage.AFTER_READ),
     /** Conditions hold now, where the write would otherwise use up its idempotency key or be sent in vain. */
     CONDITIONS(Stage.AFTER_READ),

@@ -11,6 +11,7 @@ import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
 import io.quarkiverse.raftconfig.writes.model.WriteErrors;
+import io.quarkiverse.raftconfig.writes.model.WriteSecrets;
 
 /**
  * In production, a name becomes a stored secret only if its value is encrypted. A secret that is stored already can be replaced
@@ -37,6 +38,25 @@ public record NewSecrets(WriteValidator validator) {
         if (!names.isEmpty()) {
             throw withoutKey("the secret " + PropertyName.shortened(names, name -> name));
         }
+        requireRoomForMarks(write, context);
+    }
+
+    /** Without a mark, a name that only its write makes secret would be readable once its value has been removed. */
+    private void requireRoomForMarks(Write write, WriteContext context) {
+        if (!validator.encryption().isOn() || !write.kind().policy().hasNewValues() || write.goesBack()
+                || context.stored().secretMarks().haveRoomFor(write.concerned().size())) {
+            return;
+        }
+        WriteSecrets secrets = context.secrets(write);
+        List<String> names = write.concerned().stream().filter(change -> change.value() != null).map(Change::name)
+                .filter(secrets::isSecret).distinct().toList();
+        WriteErrors.refuse(context.stored().secretMarks().withoutRoom(names).stream()
+                .filter(name -> !secrets.isSecretName(name) && !secrets.isStillSecret(name))
+                .limit(WriteValidator.IMPORT_VIOLATIONS_MAX)
+                .map(name -> ReasonCode.NOT_POSSIBLE.of("would not stay secret, because the store can't remember more secret "
+                        + "names of this application or profile. Add it to quarkus.raft-config.names.secret on all nodes")
+                        .at(PropertyName.printable(name)))
+                .toList());
     }
 
     /** For a node without a key, in a store that has encrypted secrets. */

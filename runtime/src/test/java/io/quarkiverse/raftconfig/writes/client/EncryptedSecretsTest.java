@@ -373,6 +373,33 @@ class EncryptedSecretsTest {
     }
 
     @Test
+    void aSecretThatTheStoreCouldNotRememberIsRejected() {
+        // given as many secret names of one application as the store remembers
+        Node node = new Node(NEW);
+        WriteOptions secret = WriteOptions.DEFAULTS.withSecret(true);
+        for (int hundred = 0; hundred < 100; hundred++) {
+            Changes written = Changes.none();
+            Changes removed = Changes.none();
+            for (int i = hundred * 100; i < hundred * 100 + 100; i++) {
+                written = written.put("%a.n" + i, "1");
+                removed = removed.remove("%a.n" + i);
+            }
+            node.store.apply(written, secret);
+            node.store.apply(removed);
+        }
+
+        // then a further name is rejected, because it would be readable after a removal
+        assertThatThrownBy(() -> node.store.put("%a.pin", "canary", secret)).isInstanceOf(Refused.class)
+                .hasMessageContaining("names.secret");
+
+        // but not one that is remembered, secret by its name, or of another application
+        for (String name : List.of("%a.n1", "%a.password", "%b.pin")) {
+            node.store.put(name, "canary", secret);
+            assertThat(EncryptedValue.isEncrypted(stored(name))).isTrue();
+        }
+    }
+
+    @Test
     void nothingStoredIsEncryptedWithAKeyThatAMemberLacks() {
         Node node = new Node(NEW);
         others.put("b", has(OLD));
