@@ -165,6 +165,11 @@ final class Installation {
         return follow(deployment("orders", Integer.class, List.of()), port, null);
     }
 
+    /** A follower without {@code quarkus.raft-config.application}. */
+    WiredNode startWithoutName(PropertyDeclaration... declared) {
+        return follow(new Deployment("", List.of(declared), Map.of(), List.of(), List.of(), null));
+    }
+
     /** A third application, with the shared token. */
     WiredNode startBilling() {
         return follow(deployment("billing", Integer.class, List.of()));
@@ -231,7 +236,8 @@ final class Installation {
         NodeExecutors executors = cluster
                 .withWorkers(new NodeExecutors(loop::execute, loop::execute, loop::execute, loop::kill));
         SplittableRandom random = new SplittableRandom(nodes.size());
-        FollowerNode follower = new FollowerNode(new NodeId(deployment.name() + "-follower"),
+        FollowerNode follower = new FollowerNode(
+                new NodeId((deployment.name().isEmpty() ? "unnamed" : deployment.name()) + "-follower"),
                 new FollowerNode.Ports(loop, executors, transport, FollowerNode.Keeper.NONE, cluster.times()), 0, null,
                 token == null ? null : token.scope(), random);
         follower.start(null, List.of(leader + ":7431"), null, random);

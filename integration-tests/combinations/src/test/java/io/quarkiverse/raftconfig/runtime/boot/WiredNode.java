@@ -119,6 +119,7 @@ public final class WiredNode {
     /**
      * What is deployed.
      *
+     * @param name of the application; empty for none
      * @param declared its injection points
      * @param defaults its {@code application.properties}
      * @param tried {@code names.trial}
