@@ -203,6 +203,8 @@ public enum ReasonCode {
             + "file"),
     SECRET_IN_CHANGED_LIST("is a secret without a value in the file, in a list that the file changes, so it could end up in "
             + "another element. Add its value to the file, or write single properties"),
+    BESIDE_KEPT_SECRET("may belong together with the stored secret {name}, whose value in the file would not be applied. "
+            + "Change both in one write, or leave that secret empty in the file"),
     LIST_NOT_IMPORTABLE("belongs to a list with other properties that can't be imported, so the whole list is kept as it "
             + "is"),
     SHARED_VALUE_KEPT("has a stored value for all applications, which the application keeps"),

@@ -1107,7 +1107,8 @@ paths:
         - name: secrets
           in: query
           description: >-
-            With `missing`, secrets that the store has are kept, except in a list that changes. Without it, each secret with a value is
+            With `missing`, secrets that the store has are kept, except in a list that changes. If the file has a value for a kept secret,
+            such as `db.password`, a change of another property below `db.` is rejected. Without `missing`, each secret with a value is
             written, because secrets are never compared.
           schema: {type: string, enum: [missing]}
         - name: passwords
@@ -4691,6 +4692,7 @@ components:
         | `not-a-flag` | | A flag of the file would replace another value. |
         | `list-in-one-value` | | The file has one element of a list that is stored as one value. |
         | `secret-in-changed-list` | | The file changes a list, and has no value for this secret in it. |
+        | `beside-kept-secret` | `name` | The file has a value for the stored secret `name`, which `secrets=missing` ignores, and changes this property beside it. |
         | `list-not-importable` | | Another property of its list is skipped. |
         | `shared-value-kept` | | The application gets a shared value from the store, and the import only adds. |
         | `list-drifted` | | Somebody else has changed its list. |
@@ -4725,7 +4727,7 @@ components:
         file-not-configuration, file-looks-like-json, file-is-listing,
         file-for-other-profiles, file-for-some-profiles, profile-required, nothing-to-import, outside-prefix, needs-admin,
         encrypted-by-other-tool, not-a-flag, list-in-one-value, secret-in-changed-list, list-not-importable,
-        shared-value-kept, list-drifted,
+        beside-kept-secret, shared-value-kept, list-drifted,
         belongs-to-skipped, replaces-skipped, kept-for-expression]
     RaftConfigProblem:
       type: object

@@ -401,6 +401,35 @@ class PipelineImportsTest {
     }
 
     @Test
+    void aNewUserIsNotStoredBesideThePasswordThatIsKept() {
+        // given
+        String login = "shop.db.user=a\nshop.db.password=canary-a";
+        fromGit(login, "secrets=missing").statusCode(200);
+
+        // when the file changes the login, then nothing is written, whether or not it has guessed the password
+        for (String file : List.of("shop.db.user=b\nshop.db.password=canary-b", "shop.db.user=b\nshop.db.password=canary-a",
+                "shop.db.password=canary-b\nshop.banner=Sale", login + "\nshop.db.jdbc.url=jdbc:h2:other")) {
+            fromGit(file, "secrets=missing").statusCode(422).body("violations.code", contains("beside-kept-secret"))
+                    .body("detail", containsString("shop.db.password")).body(not(containsString("canary")));
+        }
+        assertThat(Imports.values(store)).isEqualTo(Map.of("shop.db.user", "a", "shop.db.password", "canary-a"));
+
+        // but it may change other properties, and the user if it has no value for the password
+        fromGit(login + "\nshop.banner=Sale", "secrets=missing").statusCode(200).body("changes.name", contains("shop.banner"));
+        fromGit("shop.db.user=b\nshop.db.password=\nshop.banner=Sale", "secrets=missing").statusCode(200)
+                .body("changes.name", contains("shop.db.user"));
+    }
+
+    @Test
+    void anImportThatOnlyAddsMayDoSoBesideASecret() {
+        store.put("shop.db.password", "rotated");
+
+        request("ci", "shop.db.user=a\nshop.db.password=first").header("Prefer", "intent=add")
+                .post(path("source=file&drift=keep&skip=refused&secrets=missing")).then().statusCode(200)
+                .body("changes.name", contains("shop.db.user"));
+    }
+
+    @Test
     void anElementThatMovesTakesItsSecretAlong() {
         send("ci", "u[0].name=a\nu[0].password=of-a\nu[1].name=b\nu[1].password=of-b", "secrets=missing").statusCode(200);
         send("ci", "u[0].name=b\nu[0].password=of-b", "secrets=missing").statusCode(200);

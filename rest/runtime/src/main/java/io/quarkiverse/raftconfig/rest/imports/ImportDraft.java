@@ -75,8 +75,12 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         Function<Change, @Nullable CodedReason> untried = untried(file, state, validator);
         FlagChecks flags = new FlagChecks(validator, table,
                 name -> options.replaces() && options.covers(name) && !file.values().containsKey(name));
-        Predicate<String> keepsShared = name -> source != null && source.onlyAdds()
-                && options.application().hidesSharedValue(name, table);
+        boolean onlyAdds = source != null && source.onlyAdds();
+        Predicate<String> keepsShared = name -> onlyAdds && options.application().hidesSharedValue(name, table);
+        // An import that only adds moves the values of a deployment, which already uses them with the stored secrets.
+        Function<Change, @Nullable CodedReason> besideKept = options.keepsSecrets() && !onlyAdds
+                ? secrets.besideKept(options::covers)
+                : change -> null;
         Function<Change, @Nullable CodedReason> obstacle = it -> {
             boolean replacesOther = options.isOfFlags() && flags.storedFlag(it.name()) == null
                     && table.get(it.name()).filter(stored -> !stored.value().isEmpty()).isPresent();
@@ -84,6 +88,10 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
                 return ReasonCode.SHARED_VALUE_KEPT.of();
             } else if (PasswordRule.isViolatedBy(it, secrets.write(), state, secrets::isSecret)) {
                 return ReasonCode.PASSWORD_IN_VALUE.of();
+            }
+            CodedReason ofSecret = besideKept.apply(it);
+            if (ofSecret != null) {
+                return ofSecret;
             }
             CodedReason ofFlag = replacesOther ? ReasonCode.NOT_A_FLAG.of() : flags.problem(it);
             return ofFlag != null ? ofFlag : rejected.getOrDefault(it.name(), untried.apply(it));

@@ -1,11 +1,13 @@
 package io.quarkiverse.raftconfig.rest.imports;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,6 +20,9 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
+import io.quarkiverse.raftconfig.rest.http.RequestChecks;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.rules.WriteValidator;
 
@@ -73,6 +78,30 @@ record ImportedSecrets(ConfigTable now, NameRules names, SecretClassifier classi
         return withoutPlaceholders(file.values()).entrySet().stream().filter(it -> it.getValue() != null)
                 .map(Map.Entry::getKey)
                 .filter(it -> isImported.test(it) && isStored(it) && !written.contains(it)).toList();
+    }
+
+    /**
+     * Rejects the changes beside or below a stored secret whose value in the file is ignored: a new {@code db.user} would be
+     * used with the old {@code db.password}. Another secret is written only if it is missing, and a list takes its secrets
+     * along.
+     */
+    Function<Change, @Nullable CodedReason> besideKept(Predicate<String> isImported) {
+        Map<String, String> byGroup = new HashMap<>();
+        kept(isImported, List.of()).stream().filter(it -> ParsedName.of(it).listsAround().isEmpty())
+                .forEach(it -> byGroup.putIfAbsent(inAnyProfile(it).around(), it));
+        return change -> {
+            if (byGroup.isEmpty() || isSecret(change.name())) {
+                return null;
+            }
+            ParsedName name = inAnyProfile(change.name());
+            return Stream.concat(Stream.of(name.around()), name.beginnings().stream()).filter(byGroup::containsKey)
+                    .findFirst().map(byGroup::get).map(it -> ReasonCode.BESIDE_KEPT_SECRET.of(RequestChecks.printable(it)))
+                    .orElse(null);
+        };
+    }
+
+    private static ParsedName inAnyProfile(String name) {
+        return ParsedName.of(ParsedName.of(name).withoutProfile());
     }
 
     /** The secrets among the names of a file that the store could have, but lacks even after {@code changes}. */
