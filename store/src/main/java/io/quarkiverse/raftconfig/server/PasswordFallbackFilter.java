@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 
+import io.quarkiverse.raftconfig.rest.access.PlainHttp;
 import io.quarkus.oidc.OidcConfigurationMetadata;
 import io.quarkus.oidc.runtime.TenantConfigBean;
 import io.quarkus.oidc.runtime.TenantConfigContext;
@@ -40,7 +41,8 @@ final class PasswordFallbackFilter {
     }
 
     private void filter(RoutingContext request) {
-        if (!request.normalizedPath().equals(CONSOLE) || request.request().getHeader("Authorization") != null) {
+        if (!request.normalizedPath().equals(CONSOLE) || request.request().getHeader("Authorization") != null
+                || PlainHttp.exposesLogin(request.request())) {
             request.next();
             return;
         }

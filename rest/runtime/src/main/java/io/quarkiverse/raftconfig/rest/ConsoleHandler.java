@@ -23,6 +23,7 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.rest.access.AdminLogin;
 import io.quarkiverse.raftconfig.rest.access.Authentication;
+import io.quarkiverse.raftconfig.rest.access.PlainHttp;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -131,10 +132,14 @@ public final class ConsoleHandler {
     public void takeAdminCredentials(RoutingContext context, Site site) {
         String file = site.fileOf(context);
         boolean lacksPassword = file != null && !authentication.takeAdminPassword(context, file.isEmpty());
-        if (lacksPassword && admin.hasPassword() && "admin".equals(context.request().query())) {
-            explain(context, Problem.unauthorized(AdminLogin.CHALLENGE), "Log in as admin to open this page.");
-        } else {
+        boolean asksForPassword = lacksPassword && admin.hasPassword() && "admin".equals(context.request().query());
+        if (!asksForPassword) {
             context.next();
+        } else if (PlainHttp.exposesLogin(context.request())) {
+            Problem problem = Problem.withoutTls();
+            explain(context, problem, String.valueOf(problem.getMessage()));
+        } else {
+            explain(context, Problem.unauthorized(AdminLogin.CHALLENGE), "Log in as admin to open this page.");
         }
     }
 
@@ -144,7 +149,7 @@ public final class ConsoleHandler {
             return;
         }
         authentication.authenticate(context, true, caller -> serve(context, PAGE, site), problem -> {
-            if (!problem.is(401) || authentication.isClosed(context)) {
+            if (!problem.is(401) || authentication.isClosed(context) || PlainHttp.exposesLogin(context.request())) {
                 explain(context, problem, String.valueOf(problem.getMessage()));
             } else if (problem.asksBrowser()) {
                 explain(context, problem, "Log in to open this page.");

@@ -761,6 +761,13 @@ public interface RaftConfigSettings {
          */
         @WithDefault("true")
         boolean otherValues();
+
+        /**
+         * Whether a browser is asked for a password or a token over plain HTTP, also if it is on another machine. Everybody who
+         * can read that traffic then gets the login.
+         */
+        @WithDefault("false")
+        boolean insecure();
     }
 
     interface Webhooks {

@@ -2,6 +2,7 @@ package io.quarkiverse.raftconfig.rest.access;
 
 import static io.restassured.RestAssured.get;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.startsWithIgnoringCase;
 
 import java.util.Map;
 
@@ -18,6 +19,7 @@ class AdminBesideBasicTest {
     static final QuarkusUnitTest APPLICATION = Logins
             .required(new QuarkusUnitTest(), Map.of("admin", "user", "ann", "raft-config-read"))
             .withApplicationRoot(jar -> jar.addClasses(Logins.class, AdminPassword.class, AccountResource.class))
+            .overrideRuntimeConfigKey("quarkus.raft-config.console.insecure", "true")
             .overrideRuntimeConfigKey(AdminPassword.SETTING, AdminPassword.VALUE);
 
     @Test
@@ -26,6 +28,12 @@ class AdminBesideBasicTest {
         AdminPassword.othersOpenNothing();
         AdminPassword.isUnknownTo(AccountResource.PATHS);
         AdminPassword.as("admin", AdminPassword.VALUE).get("/account").then().statusCode(401);
+    }
+
+    @Test
+    void aConsoleThatIsMarkedAsInsecureAsksOverPlainHttp() {
+        AdminPassword.browserAt("config.test").get(AdminPassword.PAGE).then().statusCode(401)
+                .header("WWW-Authenticate", startsWithIgnoringCase("basic"));
     }
 
     @Test

@@ -37,6 +37,11 @@ final class AdminPassword {
         as("admin", VALUE).get(PAGE + "?admin").then().statusCode(200);
     }
 
+    /** A browser that opens a page. It adds {@code Sec-Fetch-Site} only to HTTPS and to loopback. */
+    static RequestSpecification browserAt(String host) {
+        return given().redirects().follow(false).header("Host", host).header("Upgrade-Insecure-Requests", "1");
+    }
+
     static void othersOpenNothing() {
         for (String password : List.of("", " ", "wrong", VALUE + " ", VALUE.substring(1), "of")) {
             assertThat(as("admin", password).get(API + "properties").statusCode()).as(password).isIn(401, 503);

@@ -1,10 +1,15 @@
 package io.quarkiverse.raftconfig.rest.access;
 
 import static io.restassured.RestAssured.get;
+import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.hamcrest.Matchers.containsString;
+import static org.hamcrest.Matchers.nullValue;
 import static org.hamcrest.Matchers.startsWith;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
 
 import jakarta.inject.Inject;
 
@@ -40,6 +45,25 @@ class AdminPasswordTest {
     void nothingElseOpensThem() {
         AdminPassword.othersOpenNothing();
         get(AdminPassword.PAGE).then().statusCode(401).header("WWW-Authenticate", startsWith("Basic "));
+    }
+
+    @Test
+    void aBrowserIsNotAskedForThePasswordOverPlainHttp() {
+        for (String path : List.of(AdminPassword.PAGE, AdminPassword.PAGE + "?admin", AdminPassword.API + "status")) {
+            AdminPassword.browserAt("config.test:8080").get(path).then().statusCode(401)
+                    .header("WWW-Authenticate", nullValue()).body(containsString("https://"));
+        }
+    }
+
+    @Test
+    void itIsAskedAtLoopbackAndBehindAProxyWithTlsAndSoIsAProgram() {
+        Stream.of(AdminPassword.browserAt("localhost:8080"), AdminPassword.browserAt("127.0.0.1:8090"),
+                AdminPassword.browserAt("[::1]:8080"),
+                AdminPassword.browserAt("config.test").header("X-Forwarded-Proto", "https"),
+                AdminPassword.browserAt("config.test:8080").header("Sec-Fetch-Site", "none"),
+                given().header("Host", "config.test:8080"))
+                .forEach(request -> request.get(AdminPassword.PAGE).then().statusCode(401)
+                        .header("WWW-Authenticate", startsWith("Basic ")));
     }
 
     @Test

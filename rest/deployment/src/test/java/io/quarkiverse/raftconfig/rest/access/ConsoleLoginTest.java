@@ -104,6 +104,14 @@ class ConsoleLoginTest {
     }
 
     @Test
+    void overPlainHttpItAsksForNoTokenButTheLoginPageOfTheApplicationStays() {
+        given().header("Host", "config.test").header("Upgrade-Insecure-Requests", "1").header("Tokens-Only", "").get(PAGE)
+                .then().statusCode(401).body(containsString("https://"));
+        browser(new CookieFilter()).header("Host", "config.test").header("Upgrade-Insecure-Requests", "1").get(PAGE).then()
+                .statusCode(302).header("Location", endsWith("/login.html"));
+    }
+
+    @Test
     void scriptsNeedNoLogin() {
         browser(new CookieFilter()).get(PAGE + "console.js").then().statusCode(200);
         browser(new CookieFilter()).get("/raft-config").then().statusCode(302).header("Location", "raft-config/");

@@ -191,6 +191,8 @@ public final class Authentication {
                 redirect(request, data.status, data.getHeaders());
             } else if (isClosed(request)) {
                 rejected.accept(Problem.withoutLogin());
+            } else if (PlainHttp.exposesLogin(request.request())) {
+                rejected.accept(Problem.withoutTls());
             } else if (admin.hasPassword() && (data == null || data.getHeaders().isEmpty())) {
                 rejected.accept(Problem.unauthorized(AdminLogin.CHALLENGE));
             } else {

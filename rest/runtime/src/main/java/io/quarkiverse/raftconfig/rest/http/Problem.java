@@ -103,6 +103,13 @@ public final class Problem extends RuntimeException {
                 + "a password for the user admin in the environment variable QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD");
     }
 
+    /** It has no challenge, so a browser asks for nothing. */
+    public static Problem withoutTls() {
+        return new Problem(401, "unauthorized", "Authentication is required", "You can't log in at this address, because your "
+                + "password would be sent in clear text. Use an address with https://, or forward the port to localhost. If "
+                + "you trust the network, set quarkus.raft-config.console.insecure=true");
+    }
+
     /** Tells a client without a login where it can get a token. */
     public void offerLogin(String issuer, String clientId, List<String> scopes, @Nullable String audience) {
         ObjectNode login = body.putObject("login").put("issuer", issuer).put("clientId", clientId);

@@ -185,6 +185,9 @@ class StoreLoginIT {
             request.get(CONSOLE).then().statusCode(401).header("WWW-Authenticate", startsWithIgnoringCase("basic"))
                     .header("Location", nullValue());
         }
+        // Not over plain HTTP to another machine.
+        browser(store).header("Host", "config.test").header("Upgrade-Insecure-Requests", "1").get(CONSOLE).then()
+                .header("WWW-Authenticate", nullValue());
         for (String path : new String[] { CONSOLE, CONSOLE + "v1/caller" }) {
             browser(store).cookie("q_session", "of|an-earlier|login").auth().preemptive().basic("admin", "of-admin").get(path)
                     .then().statusCode(200);
