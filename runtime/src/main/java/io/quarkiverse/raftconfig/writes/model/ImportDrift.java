@@ -2,6 +2,8 @@ package io.quarkiverse.raftconfig.writes.model;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,7 @@ import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.name.PropertyName;
 
 /**
- * What somebody else has done to a property that an import from an {@link ImportSource} would change.
+ * What somebody else has done to a property that an import would change. Without an {@link ImportSource}, only overrides count.
  *
  * @param author null if the kind is {@link Kind#UNKNOWN} or {@link Kind#OVERRIDDEN}
  * @param deployment null unless the kind is {@link Kind#OVERRIDDEN}
@@ -42,6 +44,12 @@ public record ImportDrift(String name, Kind kind, @Nullable Author author, @Null
     public static Stream<ImportDrift> ofOverride(String name, String application, @Nullable ReplacedValue replaced) {
         return replaced == null || !replaced.isOverride() ? Stream.empty()
                 : Stream.of(new ImportDrift(name, Kind.OVERRIDDEN, null, new Deployment(application, replaced.source())));
+    }
+
+    /** Those of {@code overrides} whose names {@code changes} have. */
+    public static List<ImportDrift> among(List<ImportDrift> overrides, List<Change> changes) {
+        Set<String> changed = changes.stream().map(Change::name).collect(Collectors.toSet());
+        return overrides.stream().filter(it -> changed.contains(it.name())).toList();
     }
 
     /** The overrides that the applications have reported for {@code changes}. */

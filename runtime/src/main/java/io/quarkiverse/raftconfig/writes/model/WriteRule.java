@@ -47,7 +47,7 @@ public enum WriteRule {
     CONDITIONS(Stage.AFTER_READ),
     /** With {@code secret=false}: a member makes it, and it is neither planned nor proposed. */
     REVEALABLE(Stage.AFTER_READ),
-    /** It overwrites nothing that others have changed since the last import from the source in its {@link ImportSafeguards}. */
+    /** It overwrites no known override, and no change since the last import, as its {@link ImportSafeguards} demand. */
     DRIFT(Stage.AFTER_READ),
     /** It removes at most as many properties as its {@link ImportSafeguards} allow. */
     REMOVALS(Stage.AFTER_READ),

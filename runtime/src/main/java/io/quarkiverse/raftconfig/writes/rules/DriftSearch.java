@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +24,7 @@ import io.quarkiverse.raftconfig.properties.state.ConfigTable;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.writes.model.ChangedByOthers;
 import io.quarkiverse.raftconfig.writes.model.ImportDrift;
+import io.quarkiverse.raftconfig.writes.model.ImportSafeguards;
 import io.quarkiverse.raftconfig.writes.model.ImportSource;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
@@ -83,11 +83,14 @@ public final class DriftSearch {
     }
 
     static void check(Write write, WriteContext context) {
-        ImportSource source = write.importSafeguards().source();
-        List<ImportDrift> drift = source == null ? List.of()
-                : new DriftSearch(new ImportSourceMarks(source, context.visible(), context.encryption().names()))
-                        .overwrittenBy(write.transaction().changes(), write.importSafeguards().overrides());
-        reject(drift);
+        ImportSafeguards safeguards = write.importSafeguards();
+        ImportSource source = safeguards.source();
+        if (source != null) {
+            reject(new DriftSearch(new ImportSourceMarks(source, context.visible(), context.encryption().names()))
+                    .overwrittenBy(write.transaction().changes(), safeguards.overrides()));
+        } else if (safeguards.protectsOverrides()) {
+            reject(ImportDrift.among(safeguards.overrides(), write.transaction().changes()));
+        }
     }
 
     /** {@link WriteRule#OVERRIDES}. */
@@ -130,8 +133,7 @@ public final class DriftSearch {
             }
         }
         found.addAll(removed(absent));
-        Set<String> changed = changes.stream().map(Change::name).collect(Collectors.toSet());
-        overrides.stream().filter(it -> changed.contains(it.name())).forEach(found::add);
+        found.addAll(ImportDrift.among(overrides, changes));
         found.sort(Comparator.comparing(ImportDrift::name));
         return found;
     }

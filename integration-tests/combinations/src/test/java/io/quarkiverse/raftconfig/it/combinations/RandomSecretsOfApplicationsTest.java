@@ -217,7 +217,7 @@ class RandomSecretsOfApplicationsTest {
 
         private static Exchange importOf(Step step, String value) {
             return new Exchange("POST", "import").query("application", step.owner).query("secrets", "missing")
-                    .header("If-Match", "*").body("text/plain", step.name + "=" + value);
+                    .query("drift", "overwrite").header("If-Match", "*").body("text/plain", step.name + "=" + value);
         }
 
         private String undo(Step step) {

@@ -52,13 +52,17 @@ class ReplacedValuesTest {
                 .body("text/plain", file);
     }
 
+    private static Exchange importWithoutSource(String file) {
+        return new Exchange("POST", "import").header("If-Match", "*").body("text/plain", file);
+    }
+
     private static List<Supplier<Exchange>> writesOfLimit() {
         return List.of(() -> put("shop.limit", 5), () -> put("shop.limit", 5).query("at", "1h"),
                 () -> put("shop.limit", 5).query("until", "1h"),
                 () -> new Exchange("PATCH", "properties").body("application/merge-patch+json", "{\"shop.limit\": \"5\"}"),
                 () -> new Exchange("POST", "transactions").body("application/json",
                         "{\"compare\": [], \"success\": [{\"name\": \"shop.limit\", \"value\": \"5\"}]}"),
-                () -> new Exchange("POST", "import").header("If-Match", "*").body("text/plain", "shop.limit=5"));
+                () -> importWithoutSource("shop.limit=5").query("drift", "overwrite"));
     }
 
     @ParameterizedTest
@@ -159,6 +163,26 @@ class ReplacedValuesTest {
         assertThat(answer.status()).isEqualTo(409);
         assertThat(answer.json().get("drift").findValuesAsText("kind")).containsExactly("WRITTEN", "OVERRIDDEN");
         assertThat(answer.json().at("/drift/1/source").asText()).isEqualTo(MOUNTED);
+        assertThat(orders.config().getValue("shop.limit", String.class)).isEqualTo("7");
+    }
+
+    @Test
+    void withoutASourceOnlyAnOverrideIsDrift() {
+        // given an override, and a change by hand
+        WiredNode orders = startOrders();
+        json(put("shop.fee", 5));
+
+        // when
+        Answer answer = installation.send(installation.member(), importWithoutSource(FILE));
+
+        // then
+        assertThat(answer.status()).isEqualTo(409);
+        assertThat(answer.json().get("drift").findValuesAsText("name")).containsExactly("shop.limit");
+
+        // and the rest can be imported
+        JsonNode rest = json(importWithoutSource(FILE).query("drift", "keep"));
+        assertThat(rest.get("changes").findValuesAsText("name")).containsExactly("shop.fee");
+        assertThat(rest.get("drift").findValuesAsText("name")).containsExactly("shop.limit");
         assertThat(orders.config().getValue("shop.limit", String.class)).isEqualTo("7");
     }
 

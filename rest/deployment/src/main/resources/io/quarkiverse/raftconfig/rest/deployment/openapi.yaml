@@ -1094,8 +1094,8 @@ paths:
         - name: drift
           in: query
           description: >-
-            Only with `source`: what happens if the import would change properties that were last written, removed or planned by
-            somebody else, or that the deployment of a running application overrides. `reject` fails with 409, also in a dry run; `keep` imports the rest of the file; `overwrite` imports all.
+            What happens if the import would change properties that the deployment of a running application overrides. With `source`, this
+            also covers those that were last written, removed or planned by somebody else. `reject` fails with 409, also in a dry run; `keep` imports the rest of the file; `overwrite` imports all.
             The response lists these properties in `drift`.
           schema: {type: string, enum: [reject, keep, overwrite], default: reject}
         - name: unused
@@ -4217,7 +4217,7 @@ components:
         removed: {type: boolean, description: Whether the property existed.}
     RaftConfigDrift:
       type: array
-      description: 'Only for an import with `source`: what others have done to the properties that the file would change.'
+      description: 'What others have done to the properties that the file would change. Without `source`, it only has the overrides of deployments.'
       items:
         type: object
         required: [name, kind]

@@ -65,6 +65,15 @@ class DeploymentOverridesTest {
     }
 
     @Test
+    void soItIsForAnImportWithoutASource() {
+        String file = "login.enabled=false\ngreeting=Hi";
+
+        dryRun(file, "mode=merge").statusCode(409).body(containsString("! login.enabled is overridden by "));
+        dryRun(file, "drift=keep").statusCode(200).body(containsString("~ greeting"), not(containsString("~ login.enabled")));
+        dryRun(file, "drift=overwrite").statusCode(200).body(containsString("~ login.enabled"));
+    }
+
+    @Test
     void aNewPropertyIsShownAsAChangeOfTheDeployedValue() {
         dryRun("login.enabled=false\ngreeting=Hi\nhosts[0]=a", "source=git&drift=overwrite").statusCode(200).body(endsWith("""
                 ~ greeting: "Hello" -> "Hi" (after a restart, replaces the value from application.properties)

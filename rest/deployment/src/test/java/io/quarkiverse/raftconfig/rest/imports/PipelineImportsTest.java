@@ -336,7 +336,7 @@ class PipelineImportsTest {
 
     @Test
     void invalidParametersAreRejected() {
-        for (String query : List.of("drift=keep", "commit=abc", "source=https://me:canary@host/repo", "source=a&drift=no",
+        for (String query : List.of("commit=abc", "source=https://me:canary@host/repo", "source=a&drift=no",
                 "secrets=all", "logLevels=no", "unused=no")) {
             send("ci", "shop.a=1", query).statusCode(400).body(not(containsString("canary")));
         }

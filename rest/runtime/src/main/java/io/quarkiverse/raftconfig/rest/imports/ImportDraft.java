@@ -70,7 +70,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         ImportSourceMarks marks = source == null ? null
                 : new ImportSourceMarks(source, state.asOf(revision), validator.names());
 
-        boolean overwrites = !options.keepsDrift() && options.safeguards().source() == null;
+        boolean overwrites = !options.safeguards().protectsOverrides();
         List<ImportDrift> kept = new ArrayList<>();
         Function<Change, @Nullable CodedReason> untried = untried(file, state, validator);
         FlagChecks flags = new FlagChecks(validator, table,
@@ -102,6 +102,8 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
                 kept.addAll(new DriftSearch(marks).overwrittenBy(
                         differences.stream().filter(it -> !file.request().caller().rights().needAdminFor(it.name())).toList(),
                         overrides));
+            } else if (marks == null) {
+                kept.addAll(ImportDrift.among(overrides, differences));
             }
             return options.keepsDrift() ? kept.stream().map(ImportDrift::name).collect(Collectors.toSet()) : Set.of();
         });
@@ -112,7 +114,7 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
                 diff.changes(), validator);
         List<String> keptSecrets = options.keepsSecrets() ? secrets.kept(options::covers, diff.changes()) : List.of();
         if (marks == null) {
-            return new ImportDraft(file, table, diff, List.of(), WITHOUT_SOURCE, file.request().comment(), List.of(), overrides,
+            return new ImportDraft(file, table, diff, List.of(), WITHOUT_SOURCE, file.request().comment(), kept, overrides,
                     missing, keptSecrets);
         }
         // An import also keeps the drift of a property that it skips, and the next import must find it again.
@@ -169,8 +171,10 @@ record ImportDraft(PropertyFiles.Import file, ConfigTable before, ImportDiff dif
         }
         EffectViews.addIfAny(view, "keptSecrets", keptSecrets);
         EffectViews.addIfAny(view, "unresolvedVariables", List.copyOf(file.content().variables()));
-        if (file.options().source() != null) {
+        if (file.options().source() != null || !drift.isEmpty()) {
             PropertyViews.addDrift(view, drift);
+        }
+        if (file.options().source() != null) {
             confirmed.stream().map(Change::name).forEach(view.putArray("confirmed")::add);
         }
         if (!missingSecrets.isEmpty()) {

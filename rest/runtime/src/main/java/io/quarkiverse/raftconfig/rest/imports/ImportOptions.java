@@ -30,7 +30,7 @@ import io.quarkiverse.raftconfig.writes.model.ImportSource;
  * @param isOfFlags whether the file is one of flagd
  * @param keepsSecrets whether to write only the secrets that the store lacks
  * @param source null if the file has none
- * @param keepsDrift whether to leave out what others have changed since the last import from the source
+ * @param keepsDrift whether to leave out overrides, and what others have changed since the last import from the source
  */
 record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, boolean skipsRefused,
         ApplicationFile application, String prefix, boolean isOfFlags,
@@ -50,11 +50,8 @@ record ImportOptions(boolean replaces, @Nullable Set<String> replacedProfiles, b
         String prefix = application.stored(PropertyFiles.prefix(call, isOfFlags));
         String drift = call.oneOf("drift", "reject", "keep", "overwrite");
         ImportSource source = source(call, request, prefix);
-        if (source == null && drift != null) {
-            call.checks().addViolation("drift", "must be sent together with source");
-        }
         ImportSafeguards safeguards = new ImportSafeguards(removalsMax(call),
-                drift == null || drift.equals("reject") ? source : null, source != null && !"overwrite".equals(drift),
+                drift == null || drift.equals("reject") ? source : null, !"overwrite".equals(drift),
                 List.of());
         return new ImportOptions("replace".equals(call.oneOf("mode", "merge", "replace")), replacedProfiles(call),
                 call.oneOf("skip", "refused") != null, application, prefix, isOfFlags, call.oneOf("secrets", "missing") != null,

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.rest.imports;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.Expectation;
@@ -26,17 +27,22 @@ import io.smallrye.mutiny.Uni;
  */
 public record OverrideSearch(ConfigClient client, UsageReporter usageReporter, ApplicationBuild build) {
 
-    /** Asks the running applications about the names that the store lacks. Only an import with a source has drift. */
+    /** Asks the running applications about the names that the store lacks. */
     Uni<List<ImportDrift>> replacedBy(PropertyFiles.Import file, ClientVisibleState state) {
         WriteRequest request = file.request();
         List<Change> added = file.values().entrySet().stream()
                 .filter(it -> it.getValue() != null && file.options().covers(it.getKey()) && state.find(it.getKey()) == null
                         && client.validator().canStore(it.getKey()))
                 .map(it -> new Change(it.getKey(), it.getValue(), Expectation.none())).toList();
-        if (file.options().source() == null || added.isEmpty()) {
+        if (added.isEmpty()) {
             return Uni.createFrom().item(List.of());
         }
         List<ImportDrift> here = inThisApplication(added);
+        ImportOptions options = file.options();
+        if (options.source() == null && options.safeguards().protectsOverrides() && !options.keepsDrift()) {
+            // The check of the write finds the others, and there is no other drift to list with them.
+            return Uni.createFrom().item(here);
+        }
         return client.writer().overridesOfOtherApplications(request.write(ImportWrite.KIND, request.transaction(null, added)))
                 .map(others -> Stream.concat(here.stream(), others.stream()).distinct().toList());
     }
@@ -48,9 +54,9 @@ public record OverrideSearch(ConfigClient client, UsageReporter usageReporter, A
         SecretClassifier secrets = client.writer().secrets();
         return added.stream().flatMap(change -> {
             String name = change.name();
-            boolean isSecret = secrets.isSecret(name, change.value())
+            BooleanSupplier isSecret = () -> secrets.isSecret(name, change.value())
                     || secrets.isDeployedSecret(build.profiles(), ParsedName.of(name).withoutProfile(), null);
-            return ImportDrift.ofOverride(name, build.application(), finder.replacedBy(name, () -> isSecret));
+            return ImportDrift.ofOverride(name, build.application(), finder.replacedBy(name, isSecret));
         }).toList();
     }
 }

@@ -240,7 +240,7 @@ class SharedStoreIT {
         String used = "hours.opens=7\n%prod.hours.opens=8\n%dev.hours.opens=noon\n" + POOL + "=6\n" + BANK
                 + "=http://127.0.0.1:1\n";
         String refused = "quarkus.http.port=1\njobs.report=banana\nhours.opnes=8\nhours.holidays.easter.opens=10\n";
-        String strict = "application=orders&unused=reject&" + DRY_RUN;
+        String strict = "application=orders&drift=overwrite&unused=reject&" + DRY_RUN;
 
         // when unused names are rejected, then the application decides which these are
         accepted(complete(() -> operator.importFile(strict, used)));
@@ -252,7 +252,8 @@ class SharedStoreIT {
         // when refused ones are skipped, then so are those that it rejects. It is asked several times, and may be late once
         soon().untilAsserted(() -> {
             store.reset();
-            assertThat(accepted(operator.importFile("application=orders&skip=refused", used + refused)).path("skipped")
+            assertThat(accepted(operator.importFile("application=orders&drift=overwrite&skip=refused", used + refused))
+                    .path("skipped")
                     .valueStream().map(it -> it.path("name").asText()))
                     .containsExactlyInAnyOrder("%orders.quarkus.http.port", "%orders.jobs.report", "%orders.hours.opnes",
                             "%orders.hours.holidays.easter.opens");

@@ -178,7 +178,8 @@ export class FilesPage extends Part {
             passwords: options.passwords,
             logLevels: options.keepLogLevels ? 'keep' : '',
             unused: options.rejectUnused ? 'reject' : '',
-            ...(source && { source, commit, drift: options.overwrite ? 'overwrite' : 'keep' }),
+            drift: options.overwrite ? 'overwrite' : 'keep',
+            ...(source && { source, commit }),
         };
         const headers = { 'If-Match': eTag, 'Content-Type': FORMATS[format] ?? 'text/plain' };
         return this.app.api.ask('POST', 'import', { query, headers, body: file });
@@ -344,6 +345,7 @@ export class FilesPage extends Part {
 
     /** @param {Import} wanted */
     #options(wanted) {
+        const mayOverwrite = wanted.source || wanted.overwrite || wanted.preview?.drift?.length;
         return html`<h3 translate="no">${wanted.file.name}</h3>
             <p class="origin">
                 ${this.#application ? this.#field(wanted, 'profile') : nothing} ${this.#field(wanted, 'prefix')}
@@ -353,7 +355,7 @@ export class FilesPage extends Part {
             ${wanted.replace ? html`<p class="limit">${this.#field(wanted, 'maxRemovals', 'numeric')}</p>` : nothing}
             ${OPTIONS.map((name) => html`<p>${this.#checkbox(wanted, name)}</p>`)}
             <p>${this.#passwords(wanted)}</p>
-            ${wanted.source ? html`<p>${this.#checkbox(wanted, 'overwrite')}</p>` : nothing}`;
+            ${mayOverwrite ? html`<p>${this.#checkbox(wanted, 'overwrite')}</p>` : nothing}`;
     }
 
     /** @param {Import} wanted */
