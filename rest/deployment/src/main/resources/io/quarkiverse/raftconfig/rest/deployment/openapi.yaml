@@ -1206,7 +1206,8 @@ paths:
 
 
         With the `Accept` of Spring Boot, `application/vnd.spring-cloud.config-server.v2+json`, the keys of maps are as Spring reads them:
-        `fees[a.b]` for `fees."a.b"`. Each source has its lists whole, and numbered from 0. With `application/json`, names are as they are
+        `fees[a.b]` for `fees."a.b"`. Each source has its lists whole, and numbered from 0. If a value contains `#{`, which Spring can run
+        as code, the response is 409, unless the request has the header `Prefer: expressions=allow`. With `application/json`, names are as they are
         stored, and `$$` and `\$` have the backslashes that Quarkus removes again. A request for a file, such as
         `orders-prod.yml`, returns 404.
       parameters:
@@ -1219,6 +1220,7 @@ paths:
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
         '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
@@ -1245,6 +1247,7 @@ paths:
         '401': {$ref: '#/components/responses/RaftConfigUnauthorized'}
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
         '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
@@ -1270,6 +1273,7 @@ paths:
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
         '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
@@ -1297,6 +1301,7 @@ paths:
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
         '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
@@ -1322,6 +1327,7 @@ paths:
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
         '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}
@@ -1349,6 +1355,7 @@ paths:
         '403': {$ref: '#/components/responses/RaftConfigForbidden'}
         '404': {$ref: '#/components/responses/RaftConfigNotFound'}
         '406': {$ref: '#/components/responses/RaftConfigNotAcceptable'}
+        '409': {$ref: '#/components/responses/RaftConfigConflict'}
         '413': {$ref: '#/components/responses/RaftConfigTooLarge'}
         '429': {$ref: '#/components/responses/RaftConfigTooManyRequests'}
         '500': {$ref: '#/components/responses/RaftConfigInternalError'}

@@ -7,6 +7,7 @@ import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.not;
 import static org.hamcrest.Matchers.nullValue;
 
 import java.io.IOException;
@@ -63,6 +64,27 @@ public class SpringApiChapter {
         // and Spring's profile for none has no source of its own
         get("ann", "orders/default").body("profiles", contains("default"))
                 .body("propertySources.source", contains(source("fees.card", "1")));
+    }
+
+    @Test
+    void springGetsNoExpressionThatItWouldRun() {
+        // given
+        put("fees.card", "1", "%prod.fees.card", "#{'canary'}", "shop.name", "x");
+
+        // when Spring asks for that value, then the error names the property
+        for (String address : List.of("spring", "spring-strict", "spring-current")) {
+            at(address, "ann", "orders/prod/fees.", SPRING).statusCode(409)
+                    .body("detail", containsString("%prod.fees.card")).body(not(containsString("canary")));
+        }
+
+        // and other profiles, other labels and other clients are not affected
+        by("ann", "orders/default", SPRING).statusCode(200);
+        by("ann", "orders/prod/shop.", SPRING).statusCode(200);
+        get("ann", "orders/prod/fees.").body(containsString("#{'canary'}"));
+
+        // and an application can allow it
+        given().auth().preemptive().basic("ann", "ann").accept(SPRING).header("Prefer", "expressions=allow")
+                .get("/raft-config/v1/spring/orders/prod/fees.").then().statusCode(200).body(containsString("#{'canary'}"));
     }
 
     @Test

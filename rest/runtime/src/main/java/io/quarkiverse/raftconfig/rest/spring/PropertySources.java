@@ -89,6 +89,12 @@ record PropertySources(String application, List<String> profiles, List<String> l
         return view;
     }
 
+    /** The stored names of the values in {@link #view} that contain {@code text}. */
+    List<String> namesWith(String text, ConfigTable table) {
+        return layers().stream().map(PropertySources::stored).flatMap(profile -> values(profile, table).entrySet().stream()
+                .filter(it -> it.getValue().contains(text)).map(it -> profile + it.getKey())).toList();
+    }
+
     private SortedMap<String, String> values(String profile, ConfigTable table) {
         SortedMap<String, String> values = new TreeMap<>();
         labels.forEach(label -> table.below(profile + label).properties().forEach((stored, property) -> {

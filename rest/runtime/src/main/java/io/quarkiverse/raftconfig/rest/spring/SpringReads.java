@@ -44,6 +44,8 @@ public final class SpringReads {
     private static final Pattern FILE = Pattern.compile(".*\\.(ya?ml|properties|json)");
     /** Each label is searched for each profile. */
     private static final int LABELS_MAX = 20;
+    /** In the header {@code Prefer}. The application decides, because only it knows how it reads its values. */
+    private static final String ALLOW_EXPRESSIONS = "expressions=allow";
 
     /** Clients can't send parameters, so each way to answer has an address. */
     public enum Address {
@@ -97,8 +99,20 @@ public final class SpringReads {
                     MemoryEstimates.ofShown(sources.prefixes().stream().flatMap(prefix -> state.table().after(prefix, null))
                             .filter(it -> isVisible.test(it.name()))));
             ConfigTable shown = shown(state.table(), sources.prefixes(), isVisible);
+            if (dialect == ClientDialect.SPRING && !call.preferences().contains(ALLOW_EXPRESSIONS)) {
+                rejectExpressions(sources.namesWith("#{", shown));
+            }
             return Response.ok(Json.bytes(sources.view(shown, dialect, address == Address.LENIENT, call.memory()::add)), type);
         });
+    }
+
+    /** Spring's {@code @Value} runs an expression, and has no escape that its other ways to read a value would remove. */
+    private static void rejectExpressions(List<String> names) {
+        if (!names.isEmpty()) {
+            throw Problem.conflict("Spring could run the #{...} in " + PropertyName.shortened(names, it -> it)
+                    + " as code. Change the value. If the application may get it, set spring.cloud.config.headers.Prefer="
+                    + ALLOW_EXPRESSIONS + " there");
+        }
     }
 
     /** Without a leader, the last known values: other applications can start then too, as the replicas can. */

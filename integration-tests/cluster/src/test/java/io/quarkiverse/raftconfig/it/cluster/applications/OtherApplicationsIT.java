@@ -91,7 +91,7 @@ class OtherApplicationsIT {
         // when Spring Boot and Quarkus start, then both read the same as is stored
         JsonNode expected = JSON.valueToTree(
                 Map.of("texts", texts, "fees", Map.of("a.b/c", 1, "Card_1", 3), "tags", List.of("a, b", "ü")));
-        awaitRead(startSpring(cluster), expected);
+        awaitRead(startSpring(cluster, Map.of("spring.cloud.config.headers.Prefer", "expressions=allow")), expected);
         awaitRead(startQuarkus(cluster.replicas().get(1)), expected);
     }
 
