@@ -27,7 +27,7 @@ rules:
     verbs: [create]
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [{{ $name }}-peers, {{ $name }}-secrets-key]
+    resourceNames: [{{ $name }}-peers, {{ $name }}-secrets-key, {{ $name }}-backup]
     verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -102,6 +102,12 @@ spec:
 
               # Only a new store gets a key. The peer secret marks an existing store, so it is created later.
               if ! exists {{ $name }}-peers; then
+                # This one is created last.
+                if exists {{ $name }}-backup; then
+                  echo "The Secret {{ $name }}-backup exists, but {{ $name }}-peers is missing. Put your copy back." >&2
+                  echo "If it is lost, create it with a random value for the key secret. All tokens then become invalid." >&2
+                  exit 1
+                fi
                 random_secret {{ $name }}-secrets-key key
               elif ! exists {{ $name }}-secrets-key; then
                 echo "The Secret {{ $name }}-peers exists, but {{ $name }}-secrets-key is missing. If the store had that key, put it back." >&2
