@@ -20,7 +20,8 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 
 /**
  * Quarkus generates a Job that runs the application once before its pods start, for Flyway or Liquibase. Its node must not be a
- * member. It follows the cluster, and uses the deployed values if there is none: the first pods wait for this Job.
+ * member. It follows the cluster, and uses the deployed values if there is none: the first pods wait for this Job. If the
+ * application follows another store, no member waits for the Job, so it waits for the stored values as the application does.
  */
 final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
     private static final String FOLLOWERS_PORT = "7431";
@@ -50,11 +51,16 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
                 PodSpec pod = job.getSpec().getTemplate().getSpec();
                 PodSettings settings = workload.settings(pod);
                 leaveCluster(settings);
-                workload.statefulSet(items).filter(set -> !workload.settings(set.getSpec().getTemplate().getSpec()).follows())
-                        .ifPresent(set -> {
-                            follow(settings, set);
-                            restrict(pod, job.getMetadata().getName(), set.getSpec().getTemplate().getSpec());
-                        });
+                Optional<StatefulSet> members = workload.statefulSet(items)
+                        .filter(set -> !workload.settings(set.getSpec().getTemplate().getSpec()).follows());
+                if (members.isPresent() || !settings.follows()) {
+                    settings.set("startup.mode", "best-effort");
+                    settings.set("startup.timeout", TIMEOUT);
+                }
+                members.ifPresent(set -> {
+                    follow(settings, set);
+                    restrict(pod, job.getMetadata().getName(), set.getSpec().getTemplate().getSpec());
+                });
             }
         }
         workload.pods(items).forEach(it -> nameRegistry(it.getSpec()));
@@ -77,8 +83,6 @@ final class InitJobDecorator extends Decorator<KubernetesListBuilder> {
     /** Empty values replace those of {@code application.properties}. */
     private static void leaveCluster(PodSettings job) {
         Stream.of("members", "join", "discovery.service", "data-dir", "followers.port").forEach(it -> job.set(it, ""));
-        job.set("startup.mode", "best-effort");
-        job.set("startup.timeout", TIMEOUT);
         job.set("health.readiness", "once");
     }
 

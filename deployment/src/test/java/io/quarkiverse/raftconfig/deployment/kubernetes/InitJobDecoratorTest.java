@@ -46,9 +46,9 @@ class InitJobDecoratorTest {
     }
 
     @Test
-    void followsWhatADeploymentOfFollowersFollows() {
+    void theJobOfFollowersFollowsTheirStoreAndDoesNotMigrateWithoutIt() {
         assertThat(ofJob(decorated(job(INIT, new EnvVar(FOLLOW, "store:7431", null))))).containsEntry(FOLLOW, "store:7431")
-                .containsEntry("QUARKUS_RAFT_CONFIG_STARTUP_MODE", "best-effort");
+                .doesNotContainKeys("QUARKUS_RAFT_CONFIG_STARTUP_MODE", "QUARKUS_RAFT_CONFIG_STARTUP_TIMEOUT");
     }
 
     @Test
