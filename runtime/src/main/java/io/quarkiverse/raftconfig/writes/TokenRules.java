@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.writes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.stream.Stream;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
@@ -63,6 +64,22 @@ public record TokenRules(List<StoredToken> tokens, List<String> profilesOfOwners
         problems.addAll(problemsIfProfile(application,
                 "which would read its properties and secrets. Choose another name, or withdraw that token"));
         return problems;
+    }
+
+    /**
+     * The holder of a token for another spelling of an application would get none of its values. A name that has a token is
+     * accepted, so that a token can always be replaced.
+     *
+     * @param stored the applications and profiles that have properties
+     */
+    public List<CodedViolation> problemsOfSpelling(String application, SortedSet<String> stored) {
+        if (stored.contains(application) || tokens.stream().anyMatch(it -> it.scope().application().equals(application))) {
+            return List.of();
+        }
+        return stored.stream().filter(it -> PropertyName.isSameButForSpelling(it, application)).limit(1)
+                .map(meant -> ReasonCode.INVALID_INPUT.of("has no properties, but " + meant + " has. Use that name. If this is "
+                        + "another application, first store a property for it").at("application"))
+                .toList();
     }
 
     /** A name that is in use as a profile can't be retired, because other applications read its properties. */

@@ -65,6 +65,11 @@ public final class PropertyName {
         return isApplication(profile) && !isStandardProfile(profile);
     }
 
+    /** Whether two names of applications differ at most in case, dashes and underscores. */
+    public static boolean isSameButForSpelling(String application, String other) {
+        return application.replaceAll("[-_]", "").equalsIgnoreCase(other.replaceAll("[-_]", ""));
+    }
+
     /** Whether {@code name} looks like that of an environment variable: it has an underscore, or no small letter. */
     public static boolean isVariable(String name) {
         return name.length() <= BYTES_MAX && Grammar.VARIABLE.matcher(name).matches();

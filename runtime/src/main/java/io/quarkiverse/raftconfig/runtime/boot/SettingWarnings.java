@@ -4,7 +4,6 @@ import static io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.key;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -13,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
+import io.quarkiverse.raftconfig.properties.name.PropertyName;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
 
 /**
@@ -72,13 +72,10 @@ public final class SettingWarnings {
     private Optional<String> similarName() {
         SortedSet<String> stored = node.state().visible().profiles();
         return stored.contains(application) && profiles.contains(application) ? Optional.empty()
-                : stored.stream().filter(it -> !profiles.contains(it) && letters(it).equals(letters(application))).findFirst()
+                : stored.stream().filter(it -> !profiles.contains(it) && PropertyName.isSameButForSpelling(it, application))
+                        .findFirst()
                         .map(meant -> "the store has properties for " + meant + ", but " + key("application") + " is "
                                 + settings.application().orElse("not set") + ". Set it to " + meant);
-    }
-
-    private static String letters(String name) {
-        return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "");
     }
 
     private String followsNobody() {

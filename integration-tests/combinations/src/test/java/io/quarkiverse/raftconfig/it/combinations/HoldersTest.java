@@ -49,6 +49,29 @@ class HoldersTest {
         THROUGH_HOLDER
     }
 
+    @Test
+    void aTokenForAnotherSpellingOfAnApplicationIsRejected() {
+        // given a token from before the properties
+        Installation installation = new Installation(Safeguard.DIRECT);
+        WiredNode leader = installation.leader();
+        installation.json(leader, new Exchange("POST", "applications/orderseu/tokens"));
+        installation.json(leader, Exchange.put("%orders-eu.shop.fee", 1));
+
+        // when
+        Answer answer = installation.send(leader, new Exchange("POST", "applications/Orders_EU/tokens"));
+
+        // then
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.toString()).contains("orders-eu");
+
+        // but a token can be replaced, and a name with a property of its own is meant
+        installation.json(leader, Exchange.put("%Orders_EU.shop.fee", 2));
+        for (String application : List.of("orderseu", "Orders_EU", "orders-us")) {
+            assertThat(installation.send(leader, new Exchange("POST", "applications/" + application + "/tokens")).status())
+                    .as(application).isEqualTo(201);
+        }
+    }
+
     @ParameterizedTest
     @EnumSource
     void aHolderHasItsScopeAndGetsNoByteOfAnotherApplication(Safeguard safeguard) {

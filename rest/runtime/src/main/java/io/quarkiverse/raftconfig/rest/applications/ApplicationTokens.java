@@ -57,6 +57,10 @@ public record ApplicationTokens(Fleet fleet, ConfigClient client, TokenSettings 
         if (!isAdmin) {
             call.checks().throwIfInvalid();
             rules.checkOwnerLimits(caller, application, profiles);
+        } else {
+            // An owner has the name from its role, and must not learn those of other applications.
+            rules.problemsOfSpelling(application, client.state().profiles())
+                    .forEach(it -> call.checks().addViolation(it.name(), it.reason()));
         }
         rules.problemsOfNewToken(application, profiles, MembershipOperations.applicationsOf(fleet).builds())
                 .forEach(it -> call.checks().addViolation(it.name(), it.reason()));
