@@ -4733,8 +4733,8 @@ components:
         file-empty, file-is-flagd, file-looks-like-yaml, file-looks-like-env, file-has-other-object,
         file-not-configuration, file-looks-like-json, file-is-listing,
         file-for-other-profiles, file-for-some-profiles, profile-required, nothing-to-import, outside-prefix, needs-admin,
-        encrypted-by-other-tool, not-a-flag, list-in-one-value, secret-in-changed-list, list-not-importable,
-        beside-kept-secret, shared-value-kept, list-drifted,
+        encrypted-by-other-tool, not-a-flag, list-in-one-value, secret-in-changed-list, beside-kept-secret,
+        list-not-importable, shared-value-kept, list-drifted,
         belongs-to-skipped, replaces-skipped, kept-for-expression]
     RaftConfigProblem:
       type: object
