@@ -46,7 +46,7 @@ public record StandalonePlanner(Schema schema, SmallRyeConfig config, RaftConfig
             // The store does not list a name that a mapping would reject, but a lookup finds it. A file lists all its names.
             Set<String> unlisted = new TreeSet<>(stored.keySet());
             unlisted.removeAll(hypothetical.listed(""));
-            if (!unlisted.isEmpty()) {
+            if (!unlisted.isEmpty() || settings.keySet().stream().anyMatch(this::namesClassBelowMapping)) {
                 settings.put(SmallRyeConfig.SMALLRYE_CONFIG_MAPPING_VALIDATE_UNKNOWN, "false");
                 expected.put(SmallRyeConfig.SMALLRYE_CONFIG_MAPPING_VALIDATE_UNKNOWN, "false");
             }
@@ -56,6 +56,14 @@ public record StandalonePlanner(Schema schema, SmallRyeConfig config, RaftConfig
             return file.withDifferences(
                     new StandaloneComparison(schema, config, hypothetical, state, file).differences(expected, unlisted));
         });
+    }
+
+    /**
+     * Quarkus also lists {@code quarkus.rest-client."shop.Bank".uri} as {@code shop.Bank/mp-rest/uri}, which a mapping with the
+     * prefix {@code shop} rejects.
+     */
+    private boolean namesClassBelowMapping(String setting) {
+        return schema.mappings().stream().anyMatch(it -> setting.contains('"' + it.prefix() + '.'));
     }
 
     /** By the name that the application reads, the stored property that it gets unless another source overrides that. */
