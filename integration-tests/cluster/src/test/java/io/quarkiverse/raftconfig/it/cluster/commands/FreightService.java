@@ -6,13 +6,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A service that reads its properties in the ways that a plain copy of the store would break. It runs with the profile
- * {@code staging}, and with a file in {@code QUARKUS_CONFIG_LOCATIONS}.
+ * A service that reads its properties in the ways that a plain copy of the store would break.
  *
  * @param terminal in {@code directory}
  * @param port for HTTP
  */
 record FreightService(Path directory, Terminal terminal, String port) {
+
+    /** The properties with which the datasource takes its login from the store. */
+    static final String PROVIDER = """
+            quarkus.datasource.credentials-provider=db
+            quarkus.datasource.credentials-provider-name=raft-config
+            """;
 
     private static final String DEPENDENCIES = """
             <dependency><groupId>io.quarkus</groupId><artifactId>quarkus-rest-client</artifactId></dependency>
@@ -31,8 +36,6 @@ record FreightService(Path directory, Terminal terminal, String port) {
             quarkus.datasource.jdbc.url=jdbc:h2:./database
             quarkus.datasource.username=locked
             quarkus.datasource.password=locked
-            quarkus.datasource.credentials-provider=db
-            quarkus.datasource.credentials-provider-name=raft-config
             """;
 
     private static final String MAPPING = """
@@ -95,8 +98,8 @@ record FreightService(Path directory, Terminal terminal, String port) {
             }
             """;
 
-    void write() throws IOException {
-        NewProject.write(directory.resolve("src/main/resources/application.properties"), PROPERTIES);
+    void write(String moreProperties) throws IOException {
+        NewProject.write(directory.resolve("src/main/resources/application.properties"), PROPERTIES + moreProperties);
         NewProject.write(directory.resolve("src/main/java/freight/Freight.java"), MAPPING);
         NewProject.write(directory.resolve("src/main/java/freight/Scales.java"), CLIENT);
         NewProject.write(directory.resolve("src/main/java/freight/ValuesResource.java"), RESOURCE);
@@ -111,8 +114,8 @@ record FreightService(Path directory, Terminal terminal, String port) {
 
     /** @param variables as a shell takes them before a command */
     void start(String variables) throws IOException {
-        String output = terminal.start(variables + " QUARKUS_PROFILE=staging QUARKUS_CONFIG_LOCATIONS=site.properties "
-                + "java -Xmx128m -jar target/quarkus-app/quarkus-run.jar", it -> it.contains("Listening on"));
+        String output = terminal.start(variables + " java -Xmx128m -jar target/quarkus-app/quarkus-run.jar",
+                it -> it.contains("Listening on"));
         assertThat(output).contains("Listening on");
     }
 

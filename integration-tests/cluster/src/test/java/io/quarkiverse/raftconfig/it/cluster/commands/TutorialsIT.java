@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import io.quarkiverse.raftconfig.it.Ports;
 import io.quarkiverse.raftconfig.it.cluster.Cluster;
@@ -145,7 +147,7 @@ class TutorialsIT {
     @Order(5)
     void theClientInANewProject(@TempDir Path directory) throws Exception {
         Path project = NewProject.write(directory.resolve("shop"), "quarkus-raft-config-client", "");
-        String port = Objects.requireNonNull(Objects.requireNonNull(ports.get("8080")));
+        String port = Objects.requireNonNull(ports.get("8080"));
         String price = "curl -s localhost:" + port + "/price";
         String jar = "java -jar target/quarkus-app/quarkus-run.jar";
         try (Terminal terminal = new Terminal(project, transcript("client"), environment(onLoopback()))) {
@@ -262,13 +264,7 @@ class TutorialsIT {
     @Order(7)
     void aServiceLeavesItsEmbeddedStore(@TempDir Path directory) throws IOException {
         try (Terminal terminal = terminalWithTheCommand(directory, "leave-embedded")) {
-            terminal.run("""
-                    export QUARKUS_RAFT_CONFIG_DATA_DIR=data QUARKUS_RAFT_CONFIG_SECRETS_KEY=%s
-                    export QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD=of-admin RAFT_CONFIG_USER=admin RAFT_CONFIG_PASSWORD=of-admin
-                    export RAFT_CONFIG_STORE=http://127.0.0.1:%s
-                    """.formatted(Cluster.secret(), Objects.requireNonNull(ports.get("8080")))).success();
-            leaveTheStore(new FreightService(directory, terminal, Objects.requireNonNull(ports.get("8080"))),
-                    "quarkus-raft-config-embedded", "");
+            leaveTheStore(freightWithItsOwnStore(directory, terminal), "quarkus-raft-config-embedded", "");
         }
     }
 
@@ -290,10 +286,30 @@ class TutorialsIT {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    @Order(9)
+    void theWayOutKeepsTheValues(WayOut wayOut, @TempDir Path directory) throws IOException {
+        try (Terminal terminal = terminalWithTheCommand(directory, wayOut.name())) {
+            wayOut.assertSameValuesAfterLeaving(freightWithItsOwnStore(directory, terminal));
+        }
+    }
+
+    private FreightService freightWithItsOwnStore(Path directory, Terminal terminal) throws IOException {
+        String port = Objects.requireNonNull(ports.get("8080"));
+        terminal.run("""
+                export QUARKUS_RAFT_CONFIG_DATA_DIR=data QUARKUS_RAFT_CONFIG_SECRETS_KEY=%s
+                export QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD=of-admin RAFT_CONFIG_USER=admin RAFT_CONFIG_PASSWORD=of-admin
+                export RAFT_CONFIG_STORE=http://127.0.0.1:%s
+                """.formatted(Cluster.secret(), port)).success();
+        return new FreightService(directory, terminal, port);
+    }
+
     /** @param app the option that names the service in its store */
     private static void leaveTheStore(FreightService freight, String artifact, String app) throws IOException {
         Terminal terminal = freight.terminal();
         String export = "raft-config export --standalone" + app;
+        String deployment = "QUARKUS_PROFILE=staging QUARKUS_CONFIG_LOCATIONS=site.properties";
         String values = """
                 {baltic=of-the-jar, north-sea=k$$1}
                 [Bergen, Turku]
@@ -306,9 +322,9 @@ class TutorialsIT {
                 """;
 
         // given stored values that the service has not read yet, and a deployment that has its former password
-        freight.write();
+        freight.write(FreightService.PROVIDER);
         freight.build(Tutorial.read("README.md").excerpts().get(0).replace("quarkus-raft-config-embedded", artifact));
-        freight.start("QUARKUS_DATASOURCE_PASSWORD=locked");
+        freight.start(deployment + " QUARKUS_DATASOURCE_PASSWORD=locked");
         String set = """
                 raft-config set tax.percent 7 --and freight.surcharge=3 --and freight.ports=Bergen,Turku \\
                     --and 'freight.label=5 $$ für \\$' --and 'freight.api-keys.north-sea=k$$1' \\
@@ -327,7 +343,7 @@ class TutorialsIT {
         // when both are removed, and the service is exported
         terminal.run("raft-config unset 'freight.stops[0].note'" + app).success();
         terminal.interrupt();
-        freight.start("");
+        freight.start(deployment);
         assertThat(soon().until(() -> terminal.run(export), it -> it.exitCode() == 0).output()).contains(
                 "! db.password: STORED_DB_PASSWORD", "! freight.api-keys.north-sea: STORED_FREIGHT_API_KEYS_NORTH_SEA");
         assertThat(terminal.run("cat src/main/resources/META-INF/*").success()).doesNotContain("of-b", "k$", "k\\");
@@ -337,7 +353,7 @@ class TutorialsIT {
         // then it has the same values without the extension
         freight.build("");
         assertThat(freight.directory().resolve("target/quarkus-app/lib/main")).isDirectoryNotContaining("glob:**raft*");
-        freight.start("STORED_DB_PASSWORD=of-b STORED_FREIGHT_API_KEYS_NORTH_SEA='k\\$\\$1'");
+        freight.start(deployment + " STORED_DB_PASSWORD=of-b STORED_FREIGHT_API_KEYS_NORTH_SEA='k\\$\\$1'");
         assertThat(freight.values()).isEqualTo(values);
     }
 
