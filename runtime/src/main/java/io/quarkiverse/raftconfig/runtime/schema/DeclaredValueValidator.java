@@ -188,7 +188,8 @@ public final class DeclaredValueValidator {
                     : List.of(mismatch(ReasonCode.VALUE_EMPTY, declaration));
         }
         List<CodedReason> broken = constraints.broken(declaration, converted);
-        if (!broken.isEmpty() && broken.getFirst().is(ReasonCode.CONSTRAINT_NOT_CHECKED)) {
+        // A mapping fails at the start, so the check of the next start rejects its value.
+        if (!declaration.mapped() && !broken.isEmpty() && broken.getFirst().is(ReasonCode.CONSTRAINT_NOT_CHECKED)) {
             throwing.add(declaration);
         }
         return broken;
