@@ -218,8 +218,8 @@ public final class NameRules {
     /** For each setting of {@link StorableSettings} whose value {@code name} can change, its names. */
     private List<List<String>> reachedBy(String name) {
         StorableSettings storable = declared.settings();
-        return storable == null ? List.of()
-                : storable.settingsOf(name).stream().flatMap(it -> it.reachedBy(name)).distinct().toList();
+        List<StorableSettings.Setting> settings = storable == null ? List.of() : storable.settingsOf(name);
+        return settings.isEmpty() ? List.of() : settings.stream().flatMap(it -> it.reachedBy(name)).distinct().toList();
     }
 
     /** All names of the setting of {@link StorableSettings} that is called {@code name}; empty if there is none. */

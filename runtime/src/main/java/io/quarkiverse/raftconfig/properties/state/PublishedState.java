@@ -370,7 +370,7 @@ public final class PublishedState {
     private static boolean canReplace(String name, Predicate<String> names) {
         ParsedName parsed = ParsedName.of(name);
         String plain = parsed.withoutProfile();
-        return hasFormOf(name, names) || (parsed.profile() != null
+        return hasFormOf(name, names) || (plain.length() < name.length()
                 && (hasFormOf(ParsedName.withProfile("prod", plain), names) || hasFormOf(plain, names)));
     }
 

@@ -21,10 +21,9 @@ public final class DeclaredSettings implements StorableSettings {
 
     @Override
     public List<Setting> settingsOf(String name) {
-        return byPlace.isEmpty() ? List.of()
-                : schema.declarationsOf(name).stream().filter(it -> it.has(DeclarationTrait.SETTING))
-                        .map(it -> setting(name, it))
-                        .toList();
+        List<PropertyDeclaration> declared = byPlace.isEmpty() ? List.of() : schema.declarationsOf(name);
+        return declared.isEmpty() ? List.of()
+                : declared.stream().filter(it -> it.has(DeclarationTrait.SETTING)).map(it -> setting(name, it)).toList();
     }
 
     /** Each key of a map is a setting, such as each header in {@code headers.*}. */

@@ -141,7 +141,7 @@ public final class OwnProperties {
     public List<Property> hiddenBy(String name, ApplicationState state) {
         String plain = ParsedName.of(name).withoutProfile();
         String root = ParsedName.of(plain).root();
-        return activePrefixes.stream().map(it -> it + root)
+        return activePrefixes.stream().map(it -> it + root).filter(whole -> first(whole, state) != null)
                 .flatMap(whole -> Stream.concat(Stream.ofNullable(state.find(whole)),
                         state.properties().subMap(whole + "[", whole + "[" + Character.MAX_VALUE).values().stream()))
                 .filter(shared -> {

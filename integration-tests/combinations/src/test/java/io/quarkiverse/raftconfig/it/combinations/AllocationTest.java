@@ -31,7 +31,7 @@ class AllocationTest {
 
     private static final long PUT_IN_JAVA_BYTES = 51_500;
     private static final long PUT_OVER_HTTP_BYTES = 75_000;
-    private static final long IMPORTED_PROPERTY_BYTES = 25_500;
+    private static final long IMPORTED_PROPERTY_BYTES = 21_000;
 
     private static final int WRITES = 200;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
