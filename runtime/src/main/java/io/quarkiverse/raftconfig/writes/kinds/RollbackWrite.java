@@ -3,8 +3,10 @@ package io.quarkiverse.raftconfig.writes.kinds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -33,6 +35,7 @@ import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.properties.state.PublishedState;
 import io.quarkiverse.raftconfig.properties.state.RecordKind;
 import io.quarkiverse.raftconfig.properties.state.RecordKind.OnRollback;
+import io.quarkiverse.raftconfig.properties.state.SecretMarks;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
 import io.quarkiverse.raftconfig.writes.model.Write;
@@ -83,7 +86,28 @@ public final class RollbackWrite extends TransactionWrite {
 
     /** With internal names, and with the values as they were stored. */
     private Collection<PropertyChange> storedChanges(WriteContext context) {
-        return context.stored().back(toRevision, prefix, context.now());
+        Map<String, PropertyChange> changes = new TreeMap<>();
+        context.stored().back(toRevision, prefix, context.now()).forEach(it -> changes.put(it.name(), it));
+        // A hidden value counts as changed even if it equals the present one. Otherwise the result would confirm a guess.
+        equalValuesOfRevealed(context.stored())
+                .filter(then -> context.encryption().hiddenIn(context.whole()).isFromBeforeSecret(then))
+                .forEach(then -> changes.putIfAbsent(then.name(),
+                        new PropertyChange(then.name(), context.stored().find(then.name()), then)));
+        return changes.values();
+    }
+
+    /** The values at the revision that equal the present ones, of the names that were made readable since. */
+    private Stream<Property> equalValuesOfRevealed(PublishedState stored) {
+        SecretMarks marks = stored.secretMarks();
+        ClientVisibleState state = stored.visible();
+        List<String> revealed = marks.isEmpty() ? List.of()
+                : state.changedAfter(toRevision).stream().filter(it -> it.startsWith(prefix) && marks.isRevealed(it)).toList();
+        if (revealed.isEmpty()) {
+            return Stream.empty();
+        }
+        return Stream.of(state.asOf(toRevision).table(), state.permanentAt(toRevision))
+                .flatMap(table -> revealed.stream().flatMap(name -> table.get(name).stream()))
+                .filter(then -> state.get(then.name()).filter(now -> now.value().equals(then.value())).isPresent());
     }
 
     @Override
@@ -93,8 +117,8 @@ public final class RollbackWrite extends TransactionWrite {
 
     @Override
     public Stream<Property> valueSources(PublishedState stored) {
-        return stored.back(toRevision, prefix, Clocks.NOTHING_IS_OVER).stream().map(PropertyChange::after)
-                .filter(Objects::nonNull);
+        return Stream.concat(stored.back(toRevision, prefix, Clocks.NOTHING_IS_OVER).stream().map(PropertyChange::after)
+                .filter(Objects::nonNull), equalValuesOfRevealed(stored));
     }
 
     /**

@@ -89,6 +89,20 @@ class EarlierValuesOfSecretsTest {
     }
 
     @Test
+    void aRollbackDoesNotConfirmAGuess() {
+        send(put(NAME, "canary-1"));
+        makeSecret();
+
+        // when a writer stores the earlier value as a guess, then a rollback changes it as it would any other value
+        send(put(NAME, "canary-1").query("secret", false).header("If-Match", "*"));
+        assertThat(send(rollback(1).query("dryRun", true)).toString()).contains(NAME);
+        send(rollback(1));
+
+        assertThat(send(get("properties/" + NAME)).path("masked").asBoolean()).isTrue();
+        assertThat(valueIn(installation)).isEqualTo("canary-1");
+    }
+
+    @Test
     void aBackupHasThemEncrypted() {
         send(put(NAME, "canary-1").query("until", "1h"));
         send(put(NAME, "canary-2"));
