@@ -131,7 +131,7 @@ public final class ScopeProjection {
             if (revision.changes().stream().anyMatch(change -> scope.covers(change.name()))) {
                 history = history.upTo(revision.revision() - 1).with(cut(revision, newest),
                         all.loggedAtMillis(revision.revision()));
-                if (withholdsReadable(revision, history)) {
+                if (withholdsReadable(revision, history) || replacesUnreadable(revision)) {
                     history = History.forgottenUpTo(revision.revision());
                 }
             }
@@ -153,6 +153,17 @@ public final class ScopeProjection {
                 .anyMatch(it -> !EncryptedValue.isEncrypted(it.value()) && withheld.contains(RecordKind.propertyOf(it.name())));
     }
 
+    /** The holders had that value in a form that this node can't compute, so their state would differ from the history. */
+    private boolean replacesUnreadable(Revision revision) {
+        return revision.changes().stream().flatMap(it -> Stream.ofNullable(it.before()))
+                .anyMatch(it -> scope.covers(it.name()) && isUnreadable(it));
+    }
+
+    private boolean isUnreadable(Property property) {
+        return EncryptedValue.isEncrypted(property.value()) && !scope.excludesSecret(property.name())
+                && secrets.valueOf(property) == null;
+    }
+
     private Revision cut(Revision revision, PublishedState newest) {
         List<PropertyChange> changes = revision.changes().stream().filter(change -> scope.covers(change.name()))
                 .map(it -> new PropertyChange(it.name(), it.before() == null ? null : forHolders(it.before()),
@@ -166,8 +177,7 @@ public final class ScopeProjection {
     }
 
     private Property current(Property property) {
-        if (EncryptedValue.isEncrypted(property.value()) && !scope.excludesSecret(property.name())
-                && secrets.valueOf(property) == null) {
+        if (isUnreadable(property)) {
             unreadable.add(property.name());
         }
         return forHolders(property);

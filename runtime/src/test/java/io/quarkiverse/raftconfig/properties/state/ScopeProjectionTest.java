@@ -116,6 +116,17 @@ class ScopeProjectionTest {
         assertThat(projection.unreadable()).isEmpty();
     }
 
+    /** A holder that finds its revision in the history with other values would report that the store has gone back. */
+    @Test
+    void theHistoryBeginsAfterTheReplacementOfASecretWhoseKeyIsLost() {
+        store.write(put("pin", encrypted(2, "1")));
+        store.write(put("pin", encrypted(1, "2")));
+        store.write(put("a", "1"));
+
+        assertThat(projected().history().reaches(1)).isFalse();
+        assertThat(projected().history().after(2)).extracting(Revision::revision).containsExactly(3L);
+    }
+
     @Test
     void sharedSecretsAreWithheldFromAHolderOfOnlyItsOwn() {
         store.write(put("%orders.pin", "1"), put("%prod.pin", encrypted(2, "2")), put("fee", "5"), put("pin", "3"));
