@@ -508,7 +508,7 @@ class ArchitectureTest {
                         // LiveJobsProcessor registers these members.
                         "SchedulerInternals",
                         // In static initializers.
-                        "QuarkusCompat", "HttpInternals", "MapDbAvailability", "Quarkus3Compat", "Route",
+                        "QuarkusCompat", "HttpInternals", "MapDbAvailability", "Quarkus3Compat", "Route", "StartReadiness",
                         // The class that SmallRye Config has generated for a mapping, and one with a constant name.
                         "Quarkus4Compat");
     }

@@ -27,10 +27,12 @@ final class PasswordFallbackFilter {
     private static final long PROBE_TIMEOUT_MILLIS = 3000;
 
     private final TenantConfigBean tenants;
+    private final PlainHttp plainHttp;
     private CompletableFuture<Boolean> probe = CompletableFuture.completedFuture(true);
 
-    PasswordFallbackFilter(TenantConfigBean tenants) {
+    PasswordFallbackFilter(TenantConfigBean tenants, PlainHttp plainHttp) {
         this.tenants = tenants;
+        this.plainHttp = plainHttp;
     }
 
     void register(@Observes Filters filters, SmallRyeConfig config) {
@@ -42,7 +44,7 @@ final class PasswordFallbackFilter {
 
     private void filter(RoutingContext request) {
         if (!request.normalizedPath().equals(CONSOLE) || request.request().getHeader("Authorization") != null
-                || PlainHttp.exposesLogin(request.request())) {
+                || plainHttp.exposesLogin(request.request())) {
             request.next();
             return;
         }

@@ -23,7 +23,6 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.rest.access.AdminLogin;
 import io.quarkiverse.raftconfig.rest.access.Authentication;
-import io.quarkiverse.raftconfig.rest.access.PlainHttp;
 import io.quarkiverse.raftconfig.rest.http.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -135,7 +134,7 @@ public final class ConsoleHandler {
         boolean asksForPassword = lacksPassword && admin.hasPassword() && "admin".equals(context.request().query());
         if (!asksForPassword) {
             context.next();
-        } else if (PlainHttp.exposesLogin(context.request())) {
+        } else if (authentication.exposesLogin(context)) {
             Problem problem = Problem.withoutTls();
             explain(context, problem, String.valueOf(problem.getMessage()));
         } else {
@@ -149,7 +148,7 @@ public final class ConsoleHandler {
             return;
         }
         authentication.authenticate(context, true, caller -> serve(context, PAGE, site), problem -> {
-            if (!problem.is(401) || authentication.isClosed(context) || PlainHttp.exposesLogin(context.request())) {
+            if (!problem.is(401) || authentication.isClosed(context) || authentication.exposesLogin(context)) {
                 explain(context, problem, String.valueOf(problem.getMessage()));
             } else if (problem.asksBrowser()) {
                 explain(context, problem, "Log in to open this page.");

@@ -41,12 +41,19 @@ public final class Authentication {
 
     private final Roles roles;
     private final AdminLogin admin;
+    private final PlainHttp plainHttp;
     private final UnauthenticatedLog unauthenticated = new UnauthenticatedLog(
             CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES, Runnable::run));
 
-    public Authentication(Roles roles, AdminLogin admin) {
+    public Authentication(Roles roles, AdminLogin admin, PlainHttp plainHttp) {
         this.roles = roles;
         this.admin = admin;
+        this.plainHttp = plainHttp;
+    }
+
+    /** As {@link PlainHttp#exposesLogin}. */
+    public boolean exposesLogin(RoutingContext request) {
+        return plainHttp.exposesLogin(request.request());
     }
 
     @PreDestroy
@@ -191,7 +198,7 @@ public final class Authentication {
                 redirect(request, data.status, data.getHeaders());
             } else if (isClosed(request)) {
                 rejected.accept(Problem.withoutLogin());
-            } else if (PlainHttp.exposesLogin(request.request())) {
+            } else if (exposesLogin(request)) {
                 rejected.accept(Problem.withoutTls());
             } else if (admin.hasPassword() && (data == null || data.getHeaders().isEmpty())) {
                 rejected.accept(Problem.unauthorized(AdminLogin.CHALLENGE));

@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.properties.state.StoredToken;
 import io.quarkiverse.raftconfig.rest.access.AdminLogin;
 import io.quarkiverse.raftconfig.rest.access.ApplicationRoles;
+import io.quarkiverse.raftconfig.rest.access.PlainHttp;
 import io.quarkiverse.raftconfig.rest.access.Rights.Right;
 import io.quarkiverse.raftconfig.rest.access.Roles;
 import io.quarkiverse.raftconfig.rest.applications.TokenSettings;
@@ -51,6 +52,12 @@ public class SettingsProducer {
     @Unremovable
     AdminLogin adminLogin() {
         return new AdminLogin(RaftConfigHolder.adminPassword().orElse(null), RaftConfigHolder.rights().admin());
+    }
+
+    @Produces
+    @Singleton
+    PlainHttp plainHttp() {
+        return new PlainHttp(RaftConfigHolder.console().insecure());
     }
 
     private static ApplicationRoles applicationRoles(Rights.Applications settings, Node node) {
