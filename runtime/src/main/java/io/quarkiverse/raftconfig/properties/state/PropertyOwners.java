@@ -68,4 +68,9 @@ public final class PropertyOwners {
         RecordKind kind = RecordKind.of(stored);
         return !kind.isProgress(stored) && (stored.startsWith(prefix) || kind.ownedName(stored).startsWith(prefix));
     }
+
+    /** False if the two names belong to different applications. */
+    public static boolean mayBeReadTogether(String name, String other) {
+        return of(name).equals(SHARED) || of(other).equals(SHARED) || of(name).equals(of(other));
+    }
 }

@@ -13,6 +13,7 @@ import io.quarkiverse.raftconfig.properties.command.Transaction;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 import io.quarkiverse.raftconfig.properties.state.PlanEvent;
 import io.quarkiverse.raftconfig.properties.state.Plans;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.properties.state.Proposal;
 import io.quarkiverse.raftconfig.rejection.RejectedWrite;
 import io.quarkiverse.raftconfig.writes.model.CompletedWrite;
@@ -54,7 +55,7 @@ public final class CancelPlanWrite extends TransactionWrite {
     @Override
     public @Nullable Write checkedAs(Write write, WriteContext context) {
         List<String> ending = context.visible().plans().stream().filter(it -> it.kind() == PlannedChange.Kind.END)
-                .map(PlannedChange::name).toList();
+                .map(PlannedChange::name).filter(it -> PropertyOwners.mayBeReadTogether(it, name)).toList();
         Property stored = context.stored().find(name);
         Property clear = stored == null ? null : context.encryption().clear(stored);
         if (!ending.contains(name) || ending.size() == 1 || (stored != null && clear == null)) {

@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.writes.call.RetryingNodeClient;
 import io.quarkiverse.raftconfig.writes.model.ImportDrift;
 import io.quarkiverse.raftconfig.writes.model.Write;
 import io.quarkiverse.raftconfig.writes.model.WriteContext;
+import io.quarkiverse.raftconfig.writes.model.WritePolicy;
 import io.quarkiverse.raftconfig.writes.model.WriteRule;
 import io.quarkiverse.raftconfig.writes.rules.NextStartRule;
 import io.quarkiverse.raftconfig.writes.rules.UsageRules;
@@ -96,9 +97,12 @@ record OtherApplicationsCheck(RetryingNodeClient nodeClient, WriteValidator vali
         }).thenApply(checkResults -> upholdingRejections(write, checkResults)));
     }
 
-    /** Many rejections may as well come from a script that repeats a wrong value, so only the caller can overrule them. */
+    /**
+     * Many rejections may as well come from a script that repeats a wrong value, so only the caller can overrule them. Going
+     * back, and cancelling a plan, store no new value and must not be blocked.
+     */
     private static CombinedCheckResults upholdingRejections(Write write, CombinedCheckResults checkResults) {
-        if (checkResults.overruled().isEmpty() || write.goesBack()
+        if (checkResults.overruled().isEmpty() || write.goesBack() || write.kind().policy() == WritePolicy.CANCEL
                 || write.chooses(WriteRule.CHECKED, WriteRule.Choice.ACCEPT)) {
             return checkResults;
         }

@@ -51,6 +51,20 @@ class HarmfulWritesTest {
                 .hasToString("[\"orders\"]");
     }
 
+    @Test
+    void aSecretThatAnImportKeepsConcernsOnlyItsApplication() {
+        installation.json(member, put("%orders.db.password", "stored"));
+
+        assertThat(rejection(member, besideSecret("%orders.db.user=b"))).contains("beside-kept-secret");
+        assertThat(installation.json(member, besideSecret("%billing.db.user=b")).at("/changes/0/name").asText())
+                .isEqualTo("%billing.db.user");
+    }
+
+    private static Exchange besideSecret(String line) {
+        return new Exchange("POST", "import").header("If-Match", "*").query("secrets", "missing").body("text/plain",
+                "%orders.db.password=other\n" + line);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = { false, true })
     void anApplicationThatRejectsMuchDoesNotBlockGoingBack(boolean isUndo) {

@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.rest.imports;
 
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +19,7 @@ import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.ConfigTable;
+import io.quarkiverse.raftconfig.properties.state.PropertyOwners;
 import io.quarkiverse.raftconfig.rejection.CodedReason;
 import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rest.http.RequestChecks;
@@ -86,16 +86,18 @@ record ImportedSecrets(ConfigTable now, NameRules names, SecretClassifier classi
      * along.
      */
     Function<Change, @Nullable CodedReason> besideKept(Predicate<String> isImported) {
-        Map<String, String> byGroup = new HashMap<>();
-        kept(isImported, List.of()).stream().filter(it -> ParsedName.of(it).listsAround().isEmpty())
-                .forEach(it -> byGroup.putIfAbsent(inAnyProfile(it).around(), it));
+        Map<String, List<String>> byGroup = kept(isImported, List.of()).stream()
+                .filter(it -> ParsedName.of(it).listsAround().isEmpty())
+                .collect(Collectors.groupingBy(it -> inAnyProfile(it).around()));
         return change -> {
             if (byGroup.isEmpty() || isSecret(change.name())) {
                 return null;
             }
             ParsedName name = inAnyProfile(change.name());
-            return Stream.concat(Stream.of(name.around()), name.beginnings().stream()).filter(byGroup::containsKey)
-                    .findFirst().map(byGroup::get).map(it -> ReasonCode.BESIDE_KEPT_SECRET.of(RequestChecks.printable(it)))
+            return Stream.concat(Stream.of(name.around()), name.beginnings().stream())
+                    .flatMap(group -> byGroup.getOrDefault(group, List.of()).stream())
+                    .filter(secret -> PropertyOwners.mayBeReadTogether(secret, change.name())).findFirst()
+                    .map(it -> ReasonCode.BESIDE_KEPT_SECRET.of(RequestChecks.printable(it)))
                     .orElse(null);
         };
     }

@@ -368,12 +368,14 @@ class SharedStoreIT {
     @Test
     void aFaultyApplicationBlocksNoOtherOne() throws IOException {
         try (Replica faulty = store.startFaulty()) {
-            // when it rejects one shared value after the other, then the member stops listening to it
+            // when it rejects one shared value after the other, then a caller can overrule it
             rejected(operator.verdict("%faulty.shop.banner=Sale"));
             for (int i = 0; i < 10; i++) {
                 assertThat(rejected(operator.checkedWrite("shop.banner=Sale"))).contains("faulty");
             }
-            assertThat(texts(accepted(operator.patch("", "shop.banner=Sale")).path("unchecked"))).contains("faulty");
+            assertThat(rejected(operator.patch("", "shop.banner=Sale"))).contains("faulty");
+            assertThat(texts(accepted(operator.patch("unchecked=accept", "shop.banner=Sale")).path("unchecked")))
+                    .contains("faulty");
 
             // but not for its own names, and the others still check theirs and the shared ones
             rejected(operator.checkedWrite("%faulty.shop.banner=Sale"));
