@@ -6,6 +6,10 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings;
+import io.quarkiverse.raftconfig.runtime.settings.SettingsReader;
+import io.smallrye.config.ConfigSourceContext;
+
 /**
  * Keeps a starting instance from becoming ready while it lacks a value: a secret that it can't decrypt, or the one that follows
  * an ended temporary value. Its node still runs, because only running members can repair that. Thread-safe.
@@ -19,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class StartReadiness {
-    /** False without the extension for health checks. Then only a failed start keeps requests away from an instance. */
-    static final boolean CAN_BE_PROBED = hasHealthChecks();
+    private static final boolean HAS_HEALTH_CHECKS = hasHealthChecks();
 
     private enum Phase {
         STARTING,
@@ -50,6 +53,11 @@ final class StartReadiness {
         this.hasSettled = hasSettled;
         this.usesStoredValues = usesStoredValues;
         this.exit = exit;
+    }
+
+    /** False without the health checks of the node. Then only a failed start keeps requests away from an instance. */
+    static boolean canBeProbed(ConfigSourceContext context) {
+        return HAS_HEALTH_CHECKS && SettingsReader.isTrue(context, RaftConfigSettings.key("health.enabled"), true);
     }
 
     private static boolean hasHealthChecks() {

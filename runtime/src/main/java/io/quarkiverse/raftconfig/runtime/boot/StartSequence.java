@@ -177,7 +177,10 @@ public final class StartSequence {
                 new SecretLogFilter(new ReadableSecrets(node, state, first.revision())::find, attempt::isOpen));
         reporter.begin(setup.build(), first.revision());
         // Before any extension connects with a wrong password.
-        unreadableSecrets(parts, setup.profiles(), context::getValue, context::iterateNames).failStartIfNeeded();
+        UnreadableSecrets secrets = unreadableSecrets(parts, setup.profiles(), context::getValue, context::iterateNames);
+        boolean canBeProbed = StartReadiness.canBeProbed(context);
+        secrets.failStartIfNeeded(canBeProbed);
+        node.startsWith(node.endedValues().usedAtStart(name -> secrets.wouldBeRead(name, first), canBeProbed));
         ClassLoader classes = Thread.currentThread().getContextClassLoader();
         earlyChecks = validator -> new DeclaredValueValidator(schema, ConfigBuilderSettings.withConvertersOf(builder, classes),
                 builderSettings, validator, classes);

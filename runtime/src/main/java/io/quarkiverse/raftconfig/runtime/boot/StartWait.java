@@ -111,14 +111,6 @@ record StartWait(ValidatedSettings settings, Node node, Mode mode, long startupT
         awaitOrStop(ended.awaitLeader(patienceMillis),
                 () -> "the leader to end the temporary value of " + PropertyName.shortened(ended.left(), it -> it),
                 Long.MAX_VALUE);
-        String reason = ended.describe();
-        if (reason == null) {
-            return;
-        } else if (!StartReadiness.CAN_BE_PROBED) {
-            throw StartErrors.wrong("startup.values", "The start failed, because " + reason + ". To start for that, set "
-                    + key("startup.values") + "=none.");
-        }
-        RaftConfigLog.LOG.startsWithEndedValues(node.status().nodeName(), reason);
         embedded.startsWith(ended);
     }
 

@@ -86,10 +86,10 @@ final class UnreadableSecrets implements LiveComponent {
     /**
      * A member starts if it can stay unready, because only running members can store a lost secret again.
      *
-     * @throws ConfigurationException if the application of another node reads a value that this node can't decrypt
+     * @throws ConfigurationException if the application reads a value that this node can't decrypt, and it can't do that
      */
-    void failStartIfNeeded() {
-        boolean startsAnyway = !node.isFollower() && StartReadiness.CAN_BE_PROBED;
+    void failStartIfNeeded(boolean canBeProbed) {
+        boolean startsAnyway = !node.isFollower() && canBeProbed;
         SortedMap<String, String> reasons = startsAnyway ? new TreeMap<>() : reasons(values.state().get());
         if (!reasons.isEmpty()) {
             String repair = node.isFollower() ? ""
@@ -127,7 +127,7 @@ final class UnreadableSecrets implements LiveComponent {
     }
 
     /** A name that other applications may read counts only if this one declares, deploys, has read or refers to it. */
-    private boolean wouldBeRead(String name, StateWithTrial state) {
+    boolean wouldBeRead(String name, StateWithTrial state) {
         String profile = ParsedName.of(name).profile();
         String plain = ParsedName.of(name).withoutProfile();
         boolean isOverridden = profiles.stream().takeWhile(it -> !it.equals(profile))

@@ -129,7 +129,13 @@ class UnreadableSecretTest {
         }
         await().atMost(Duration.ofMinutes(1)).until(() -> Instant.now().isAfter(end));
 
-        // when the member starts, then it is not ready
+        // when the environment overrides both values, then the member is ready
+        try (Replica replica = run(Map.of(KEY, NEW_KEY.get(KEY), "KEPT_API_KEY", "of the environment", "FEE", "5",
+                "QUARKUS_RAFT_CONFIG_STARTUP_TIMEOUT", "10s"))) {
+            readiness(replica).statusCode(200);
+        }
+
+        // when it would use the sale, then it is not ready
         try (Replica replica = run(Map.of(KEY, NEW_KEY.get(KEY), "KEPT_API_KEY", "of the environment",
                 "QUARKUS_RAFT_CONFIG_STARTUP_TIMEOUT", "10s"))) {
             readiness(replica).statusCode(503).body("checks[0].data.reason", containsString("temporary value of fee"));
