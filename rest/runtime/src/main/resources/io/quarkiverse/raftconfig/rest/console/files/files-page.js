@@ -178,11 +178,17 @@ export class FilesPage extends Part {
             passwords: options.passwords,
             logLevels: options.keepLogLevels ? 'keep' : '',
             unused: options.rejectUnused ? 'reject' : '',
-            drift: options.overwrite ? 'overwrite' : 'keep',
             ...(source && { source, commit }),
         };
         const headers = { 'If-Match': eTag, 'Content-Type': FORMATS[format] ?? 'text/plain' };
-        return this.app.api.ask('POST', 'import', { query, headers, body: file });
+        const send = (/** @type {string} */ drift) =>
+            this.app.api.ask('POST', 'import', { query: { ...query, drift }, headers, body: file });
+        return send(options.overwrite ? 'overwrite' : 'keep').catch((failure) =>
+            // During an update, a node with an earlier version takes the parameter only with a source.
+            failure instanceof Problem && failure.status === 400 && failure.violations.some(({ field }) => field === 'drift')
+                ? send('')
+                : Promise.reject(failure),
+        );
     }
 
     /**
