@@ -105,7 +105,7 @@ spec:
                 # This one is created last.
                 if exists {{ $name }}-backup; then
                   echo "The Secret {{ $name }}-backup exists, but {{ $name }}-peers is missing. Put your copy back." >&2
-                  echo "If it is lost, create it with a random value for the key secret. All tokens then become invalid." >&2
+                  echo "If it is lost, create it with a random value in its entry 'secret'. All tokens then become invalid." >&2
                   exit 1
                 fi
                 random_secret {{ $name }}-secrets-key key

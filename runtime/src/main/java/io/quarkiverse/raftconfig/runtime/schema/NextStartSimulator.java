@@ -71,8 +71,8 @@ public final class NextStartSimulator {
 
     /**
      * Whether {@link #problems} or {@link #lostValues} could find one. Not if the value is fine with nothing else stored, and
-     * no other stored value
-     * can change that: then a write does not have to read the state. Never blocks, because it is called on event loops.
+     * no other stored value can change that: then a write does not have to read the state. Never blocks, because it is called
+     * on event loops.
      */
     public boolean mayDependOn(Change change) {
         List<Change> alone = List.of(change);

@@ -700,8 +700,8 @@ public interface RaftConfigSettings {
         /**
          * When a node is ready. `once`: from the moment when it has had the current values once after its start, until it
          * stops or is removed; a follower that can't get them is ready after five seconds with what it has. `leader`: while it
-         * knows a leader
-         * and has caught up, so no node is ready without a majority. `state`: as soon as it has data, even without a leader.
+         * knows a leader and has caught up, so no node is ready without a majority. `state`: as soon as it has data, even
+         * without a leader.
          */
         @WithDefault("once")
         Readiness readiness();

@@ -16,9 +16,8 @@ import io.quarkiverse.raftconfig.properties.secrets.SecretClassifier;
 import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
 
 /**
- * Finds the properties whose value or plan contains a password, and is not secret. Consoles ask for the status all the time, so
- * it
- * searches only the values that have changed since the last call. Thread-safe.
+ * Finds the properties whose value or plan contains a password, and is not secret. Consoles ask for the status all the time,
+ * so it searches only the values that have changed since the last call. Thread-safe.
  */
 final class ReadablePasswords {
     private final NameRules rules;
