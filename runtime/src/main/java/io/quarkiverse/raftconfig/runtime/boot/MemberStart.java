@@ -174,7 +174,7 @@ final class MemberStart {
         new DataDirectoryWatch(raft, store, loop, node::onFileThread).start();
         Health health = own.mapping().health();
         if (pods != null && health.readiness() == Readiness.ONCE && health.readyIfScaledDown()) {
-            new ScaleDownWatch(pods, raft, loop, node::othersWereScaledAway).start();
+            new ScaleDownWatch(pods, raft, loop, loop::addressesOf, node::othersWereScaledAway).start();
         }
         if (certificates != null) {
             new CertificateReloader(name.value(), certificates, loop, threads.executors().files(),

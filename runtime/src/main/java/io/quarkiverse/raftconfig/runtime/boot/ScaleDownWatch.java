@@ -2,12 +2,13 @@ package io.quarkiverse.raftconfig.runtime.boot;
 
 import java.net.InetAddress;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 import io.quarkiverse.raftconfig.cluster.node.RaftNode;
 import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.cluster.ports.MembershipStatus;
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
-import io.quarkiverse.raftconfig.cluster.wire.VertxLoop;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 import io.quarkiverse.raftconfig.runtime.settings.StatefulSetPods;
 
@@ -16,20 +17,25 @@ import io.quarkiverse.raftconfig.runtime.settings.StatefulSetPods;
  * Service lists all pods, also those that are not ready. A name that does not resolve shows nothing: it may be wrong, or the
  * DNS may be down. Lives on the loop.
  *
+ * @param dns completes on the loop, with no address if the name does not resolve
  * @param onScaledDown runs at most once
  */
-record ScaleDownWatch(StatefulSetPods pods, RaftNode node, VertxLoop loop, Runnable onScaledDown) {
+record ScaleDownWatch(StatefulSetPods pods, RaftNode node, NodeEventLoop loop,
+        Function<String, CompletionStage<List<InetAddress>>> dns, Runnable onScaledDown) {
 
     private static final int PAUSE_MILLIS = 1_000;
-    /** If all pods start at once, one of them may be listed alone for a moment. */
-    private static final int ANSWERS = 3;
+    /**
+     * If all pods start at once, one of them may be listed alone for a moment, and CoreDNS repeats that answer for 30 seconds.
+     * So many answers take five seconds longer.
+     */
+    private static final int ANSWERS = 36;
 
     /** Asks until the node has caught up. */
     void start() {
         askLater(0);
     }
 
-    /** @param signs how many answers in a row have listed too few pods */
+    /** @param signs how many answers have listed too few pods, since the last one that has listed enough */
     private void askLater(int signs) {
         if (!node.caughtUp().toCompletableFuture().isDone()) {
             NodeEventLoop.unlessStopped(() -> loop.schedule(PAUSE_MILLIS, () -> ask(signs)));
@@ -37,8 +43,7 @@ record ScaleDownWatch(StatefulSetPods pods, RaftNode node, VertxLoop loop, Runna
     }
 
     private void ask(int signs) {
-        loop.addressesOf(pods.ownHost()).thenAcceptBoth(loop.addressesOf(pods.service()),
-                (own, all) -> answered(own, all, signs));
+        dns.apply(pods.ownHost()).thenAcceptBoth(dns.apply(pods.service()), (own, all) -> answered(own, all, signs));
     }
 
     private void answered(List<InetAddress> own, List<InetAddress> all, int signs) {
@@ -47,7 +52,9 @@ record ScaleDownWatch(StatefulSetPods pods, RaftNode node, VertxLoop loop, Runna
         // A pod may have an address of IPv4 and one of IPv6.
         long listed = all.stream().filter(it -> self != null && it.getClass() == self.getClass()).count();
         int needed = status.voters() / 2 + 1;
-        if (self == null || listed >= needed || !hasValuesToServe(status)) {
+        if (own.isEmpty() || all.isEmpty()) {
+            askLater(signs);
+        } else if (self == null || listed >= needed || !hasValuesToServe(status)) {
             askLater(0);
         } else if (signs + 1 < ANSWERS) {
             askLater(signs + 1);

@@ -708,7 +708,8 @@ public interface RaftConfigSettings {
 
         /**
          * With `once` and `discovery.service`: whether a pod is also ready with its last known values if that Service lists
-         * it, but lists too few pods for a majority. So a StatefulSet that is scaled to one still serves requests.
+         * it, but has listed too few pods for a majority for 35 seconds. So a StatefulSet that is scaled to one still serves
+         * requests.
          */
         @WithDefault("false")
         boolean readyIfScaledDown();

@@ -41,12 +41,11 @@ class ScaledPodsIT {
             // then it is not ready, so that an update would stop
             assertNotReadyAfterAFailedWrite(first);
 
-            // when the name of the Service does not resolve, then the same
-            pods.list(0, ShopPods.SERVICE);
+            // when the Service lists only this pod, then the same, because the DNS may have cached that answer
+            pods.list(1, ShopPods.SERVICE);
             assertNotReadyAfterAFailedWrite(first);
 
-            // when the Service lists only this pod, then it serves its last known value
-            pods.list(1, ShopPods.SERVICE);
+            // when that lasts, then it serves its last known value
             first.awaitReady(SOON);
             assertThat(first.get("/shop/config/banner").body()).isEqualTo("Open");
             assertThat(first.get("/q/health/ready").body()).contains("scaled away").doesNotContain("has caught up");
@@ -67,7 +66,6 @@ class ScaledPodsIT {
         assertThat(pod.get("/q/health/ready").status()).isEqualTo(503);
     }
 
-    /** Takes as long as the pod needs for several questions to the DNS. */
     private static void assertWriteFails(Replica pod) {
         Reply reply = pod.putWithin(Duration.ofSeconds(5), BANNER, "Closed");
         assertThat(reply.body()).contains("no-leader", "lacks its majority", "needs 2 of its 3");
