@@ -84,7 +84,7 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
             });
         }
         new DeploymentExtras(workload).addTo(set, items);
-        new Autoscalers(workload).retarget(items, voters(settings(set)));
+        new Autoscalers(workload).retarget(items, set.getSpec(), voters(settings(set)));
         list.withItems(items);
     }
 
