@@ -146,6 +146,10 @@ public interface RaftConfigLog extends BasicLogger {
     @Message(id = 1121, value = "Node %s stops with the exit code %d, so that its supervisor starts it with revision %d.")
     void exitsForRestart(String node, int exitCode, long revision);
 
+    @Message(id = 5660, value = "Node %s halts the process, because the application has not stopped within %d s. The exit code is "
+            + "%d. If the stop needs more time, raise quarkus.shutdown.timeout. The standard error has the stacks of all threads.")
+    String haltsBlockedStop(String node, long seconds, int exitCode);
+
     @LogMessage(level = Logger.Level.INFO)
     @Message(id = 1122, value = "Node %s does not restart now, and is ready again.")
     void restartCalledOff(String node);

@@ -69,6 +69,7 @@ public final class Replica implements AutoCloseable {
     public int awaitExit() {
         try {
             if (!process.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+                process.destroyForcibly();
                 throw new AssertionError("the application goes on:\n" + output());
             }
             return process.exitValue();

@@ -283,7 +283,12 @@ public final class StartSequence {
                 sourceParts().attempt().first().revision(), node::isCurrent,
                 () -> ArcBeans.areReady() && node.admit() == null,
                 () -> outdated.find(name -> true).keySet());
-        return new LocalRestart(node.node(), application, node.departure(), workers, reporter::stopsOnPurpose);
+        return new LocalRestart(node.node(), application, node.departure(), workers, this::exitsOnPurpose);
+    }
+
+    private void exitsOnPurpose() {
+        new StopDeadline(settings.mapping().shutdown(), configParts().config(), node::status).start();
+        reporter.stopsOnPurpose();
     }
 
     private Instance.Support restartSupport() {
