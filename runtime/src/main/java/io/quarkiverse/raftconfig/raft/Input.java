@@ -16,7 +16,7 @@ public sealed interface Input {
     }
 
     /**
-     * A write and all writes before it are durable.
+     * A write and all writes before it are durable. A repeated report only shows that the disk still answers.
      *
      * @param sequence {@link DiskWrite#sequence()}
      * @param term {@link DiskWrite#term()}: a late report can't release a newer write

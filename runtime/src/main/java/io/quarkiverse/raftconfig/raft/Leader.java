@@ -398,8 +398,9 @@ final class Leader extends RoleState {
     }
 
     /**
-     * When the latest answers of a majority will be an election timeout old, or this disk silent for too long. Peers that
-     * answer may still be unable to commit without it, for instance if one needs a snapshot.
+     * When the latest answers of a majority will be an election timeout old, or this disk silent for too long: a leader that
+     * can commit nothing must not keep the others from electing one. A disk that is only slow does not end the leadership,
+     * because the next leader may need it too.
      */
     private long leadershipEnds() {
         if (state.isAlone()) {
@@ -407,16 +408,16 @@ final class Leader extends RoleState {
         }
         long heardAt = Quorum.reachedByMajority(state.membership(), this::answeredAt);
         long timeoutMillis = state.settings.electionTimeoutMillis();
-        return Math.min(heardAt + timeoutMillis, answeredAt(state.self) + DISK_SILENCE_MAX * timeoutMillis);
+        long diskAnsweredAt = state.pendingWrites.diskAnsweredAt(state.now());
+        return Math.min(heardAt + timeoutMillis, diskAnsweredAt + DISK_SILENCE_MAX * timeoutMillis);
     }
 
     private long matchIndex(ReplicaId replica) {
         return replica.equals(state.self) ? durableIndex : peers.of(replica).matchIndex();
     }
 
-    /** For this node its disk answers: a leader that can commit nothing must not keep the others from electing one. */
     private long answeredAt(ReplicaId replica) {
-        return replica.equals(state.self) ? state.pendingWrites.diskAnsweredAt(state.now()) : peers.of(replica).answeredAt();
+        return replica.equals(state.self) ? state.now() : peers.of(replica).answeredAt();
     }
 
     private long roundAnswered(ReplicaId replica) {

@@ -111,10 +111,10 @@ class CheckQuorumTest {
     /** Its heartbeats would keep the others from electing one that can write (tarantool #9399, dqlite #589). */
     @Test
     void stepsDownWhenItsOwnDiskHangs() {
-        // given a leader whose write does not become durable, though the others answer
+        // given a leader whose write does not become durable for three election timeouts, though b answers
         TestNode node = leader();
         node.propose("x");
-        for (int i = 0; i < 9; i++) {
+        for (int i = 0; i < 29; i++) {
             node.pass(100);
             node.heartbeatAnswered(B, i + 1);
         }

@@ -10,7 +10,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
-/** What a leader does whose disk does not complete a write, while both followers answer its heartbeats. */
+/** What a leader does whose disk does not complete a write, while its followers answer its heartbeats. */
 class SlowDiskRulesTest {
     private final TestNode node = TestNode.leader();
 
@@ -50,6 +50,25 @@ class SlowDiskRulesTest {
         // when, then
         assertThat(timeoutsNowWithin(2_000)).isEmpty();
         assertThat(node.core.role()).isEqualTo(Role.LEADER);
+    }
+
+    /** Any other leader would need this disk too, and its election would wait for it. */
+    @Test
+    void itStaysIfAMemberIsDownAndCommitsWhenItsDiskAnswers() {
+        // given a write that b has stored, while c is down
+        Effects write = node.propose("x");
+        node.matched(B, 4);
+
+        // when the disk takes one and a half election timeouts
+        for (int i = 0; i < 15; i++) {
+            assertThat(TestNode.only(Message.TimeoutNow.class, node.pass(100).send())).isEmpty();
+            node.heartbeatAnswered(B, 1);
+        }
+        node.persisted(write);
+
+        // then
+        assertThat(node.core.role()).isEqualTo(Role.LEADER);
+        assertThat(node.core.commitIndex()).isEqualTo(4);
     }
 
     /** A follower may wait for a snapshot from this disk, which another leader could send. */

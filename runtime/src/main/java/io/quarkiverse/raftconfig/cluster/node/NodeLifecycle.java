@@ -267,7 +267,7 @@ final class NodeLifecycle {
 
     private void storeCommitted() {
         stallDetector.checkDisk();
-        host.storeCommitted();
+        host.storeCommitted(stallDetector.isSilent());
     }
 
     private void coreStepped() {

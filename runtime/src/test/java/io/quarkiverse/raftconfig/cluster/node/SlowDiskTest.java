@@ -93,20 +93,43 @@ class SlowDiskTest {
     }
 
     /** Each write would wait for this disk under any other leader too. */
-    @Test
-    void aSlowLeaderStaysIfTheMajorityNeedsItsDisk() {
+    @ParameterizedTest
+    @CsvSource({ "3, 700", "3, 1500", "5, 1500" })
+    void aSlowLeaderStaysIfTheMajorityNeedsItsDisk(int size, long delayMillis) {
         // given
-        VirtualCluster cluster = VirtualCluster.running(3, 1);
+        VirtualCluster cluster = VirtualCluster.running(size, 1);
         long term = term(cluster);
-        cluster.crash(cluster.follower());
+        for (int i = 0; i < size / 2; i++) {
+            cluster.crash(cluster.follower());
+        }
 
         // when
-        cluster.slowDown(cluster.leader(), 700);
+        cluster.slowDown(cluster.leader(), delayMillis);
         long longestMillis = longestWriteMillis(cluster, cluster.follower(), 15_000);
 
         // then
         assertThat(term(cluster)).isEqualTo(term);
-        assertThat(longestMillis).isLessThan(1_500);
+        assertThat(longestMillis).isLessThan(2 * delayMillis + 100);
+    }
+
+    /** A write may then wait for two commits, and the core knows only of the second one. */
+    @Test
+    void aSlowLeaderStaysIfItsDiskRecordsTheCommitIndexBetweenWrites() {
+        // given
+        VirtualCluster cluster = VirtualCluster.running(3, 1);
+        long term = term(cluster);
+        NodeId leader = cluster.leader();
+        cluster.crash(cluster.follower());
+        cluster.slowDown(leader, 1_700);
+
+        // when one write follows another, after longer and longer pauses
+        for (int pauseMillis = 0; pauseMillis < 2_000; pauseMillis += 100) {
+            cluster.get(cluster.put(leader, "name", "value" + pauseMillis));
+            cluster.time().passMillis(pauseMillis);
+        }
+
+        // then
+        assertThat(term(cluster)).isEqualTo(term);
     }
 
     private static long term(VirtualCluster cluster) {

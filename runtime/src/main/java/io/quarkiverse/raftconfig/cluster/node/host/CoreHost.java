@@ -57,6 +57,7 @@ public final class CoreHost {
     private boolean hasBeenMember;
     private long recordedCommitIndex;
     private @Nullable DiskWrite lastPersisted;
+    private boolean hasNewlyPersisted;
 
     public interface SnapshotEffects {
         /** The core has decided to install this snapshot, which was received before: its state replaces the present one. */
@@ -194,11 +195,16 @@ public final class CoreHost {
         commitIndexTimer.cancel();
     }
 
-    /** The store has made a commit: the core gets the last write in it, which stands for those before. */
-    public void storeCommitted() {
+    /**
+     * The store has made a commit: the core gets the last write in it, which stands for those before.
+     *
+     * @param isOverdue whether a write has waited for an election timeout. After other work of the store, such as recording
+     *        the commit index, a leader then gets its last write again, which shows that its disk still answers
+     */
+    public void storeCommitted(boolean isOverdue) {
         DiskWrite write = lastPersisted;
-        if (write != null) {
-            lastPersisted = null;
+        if (write != null && (hasNewlyPersisted || (isOverdue && isLeader()))) {
+            hasNewlyPersisted = false;
             feed(new Input.Persisted(write.sequence(), write.term()));
         }
     }
@@ -246,6 +252,7 @@ public final class CoreHost {
             affiliation.durable(stored);
             fence.durable(write.sequence());
             lastPersisted = write;
+            hasNewlyPersisted = true;
         });
     }
 

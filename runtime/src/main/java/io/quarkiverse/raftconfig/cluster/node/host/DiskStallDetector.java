@@ -3,7 +3,7 @@ package io.quarkiverse.raftconfig.cluster.node.host;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 
 /**
- * Logs and reports a disk that has not answered for an election timeout. The core then stops leading, and does not campaign.
+ * Logs and reports a disk that has not answered for an election timeout. The core then may hand over, and does not campaign.
  * For a disk that fails, see {@link NodeAvailability#storeFailed}. Lives on the loop.
  * <p>
  * While the whole process is paused, the disk can't answer. So the detector counts only the time that it has watched: the
