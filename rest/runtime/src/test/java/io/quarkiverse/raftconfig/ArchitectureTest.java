@@ -289,7 +289,7 @@ class ArchitectureTest {
     void nobodyInterruptsAnother() {
         // given those that wait for a stage on the caller's thread, or for a fold, and set its flag again
         Set<String> noteTheirOwn = Set.of(ROOT + ".runtime.boot.EmbeddedNode", ROOT + ".runtime.boot.StartWait",
-                ROOT + ".cluster.wire.VertxLoop",
+                ROOT + ".cluster.wire.VertxLoop", ROOT + ".runtime.boot.StopDeadline",
                 ROOT + ".writes.client.BlockingConfigStore", ROOT + ".writes.client.BlockingWatch",
                 ROOT + ".cluster.disk.mapdb.JournaledVolume",
                 ROOT + ".runtime.live.ConfigScopeContext",
