@@ -17,8 +17,7 @@ import io.quarkiverse.raftconfig.runtime.settings.RaftConfigSettings.Shutdown;
 
 /**
  * Halts a process that ends itself, if the application blocks that stop. A supervisor kills a process only after its own
- * signal.
- * The deadline has a thread of its own, because the node and all pools end during the stop.
+ * signal. The deadline has a thread of its own, because the node and all pools end during the stop.
  *
  * @param config of the application
  */
