@@ -14,7 +14,7 @@ import io.quarkus.test.QuarkusProdModeTest;
 
 /** The application has health checks, but not those of the node. */
 @Tag("slow")
-class DisabledHealthChecksTest extends WithoutHealthChecksChapter {
+class DisabledHealthChecksTest extends UnprobedMemberContract {
     @RegisterExtension
     static final QuarkusProdModeTest APPLICATION = application("quarkus.raft-config.health.enabled=false")
             .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-smallrye-health", Version.getVersion())));

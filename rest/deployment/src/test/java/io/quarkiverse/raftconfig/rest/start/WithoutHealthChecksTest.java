@@ -11,7 +11,7 @@ import io.quarkus.test.QuarkusProdModeTest;
 
 /** The application lacks the extension for health checks. */
 @Tag("slow")
-class WithoutHealthChecksTest extends WithoutHealthChecksChapter {
+class WithoutHealthChecksTest extends UnprobedMemberContract {
     @RegisterExtension
     static final QuarkusProdModeTest APPLICATION = application("");
 

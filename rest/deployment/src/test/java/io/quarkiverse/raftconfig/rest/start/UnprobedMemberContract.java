@@ -14,7 +14,7 @@ import io.quarkiverse.raftconfig.testing.StoredState;
 import io.quarkus.test.QuarkusProdModeTest;
 
 /** Without health checks, an instance gets requests as soon as it has started. */
-abstract class WithoutHealthChecksChapter {
+abstract class UnprobedMemberContract {
     private static final String SECRET = "/raft-config/v1/properties/pay.api-key";
     private static final String KEY = "QUARKUS_RAFT_CONFIG_SECRETS_KEY";
     private static final String NEW_KEY = "the new key that only this test knows";
