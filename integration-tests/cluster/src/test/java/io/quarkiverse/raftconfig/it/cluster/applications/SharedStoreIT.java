@@ -131,10 +131,9 @@ class SharedStoreIT {
 
     @Test
     void aSecretThatTheMembersWouldShowIsRejected() {
-        for (String name : List.of("%orders.hours.alarm", "hours.alarm")) {
+        for (String name : List.of("%orders.hours.alarm", "hours.alarm", "%reports.hours.alarm")) {
             assertThat(rejected(operator.verdict(name + "=canary"))).contains("names.secret").doesNotContain("canary");
         }
-        accepted(operator.verdict("%reports.hours.alarm=canary"));
     }
 
     @Test
