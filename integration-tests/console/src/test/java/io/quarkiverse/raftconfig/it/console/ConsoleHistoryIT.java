@@ -263,10 +263,10 @@ class ConsoleHistoryIT {
     void aFileCanReplaceOneTeamAndKeepItsSecrets() {
         // given a team with a property and a secret, and a file with two secrets and a log level
         CONSOLE.nodes().put("alice", "team.old", "1");
-        CONSOLE.nodes().put("alice", "team.token", "stored");
+        CONSOLE.nodes().put("alice", "team.chat.token", "stored");
         Visitor alice = CONSOLE.visitor("alice");
         alice.go("Files");
-        drop(alice, "team.properties", "team.new=2\nteam.token=other\nteam.password=\nquarkus.log.level=DEBUG\n");
+        drop(alice, "team.properties", "team.new=2\nteam.chat.token=other\nteam.password=\nquarkus.log.level=DEBUG\n");
         alice.sees("3 differences");
         alice.sees("Secrets that still need a value");
 
