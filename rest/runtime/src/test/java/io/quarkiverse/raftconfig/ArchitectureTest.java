@@ -89,7 +89,7 @@ class ArchitectureTest {
         arrows.put(".properties.name", List.of());
         arrows.put(".fleet.checks.model", List.of(ROOT, ours("properties.name"), ours("raft"), ours("raft.codec"),
                 ours("properties.state")));
-        arrows.put(".fleet.restarts", List.of(ours("raft.codec"), ours("fleet.checks.model")));
+        arrows.put(".fleet.restarts", List.of(ours("raft.codec"), ours("properties.name"), ours("fleet.checks.model")));
         List<String> followers = and(List.of(ROOT), "properties.name", "raft", "raft.codec", "properties.state",
                 "fleet.checks.model", "fleet.restarts");
         arrows.put(".fleet.followers", followers);
@@ -106,7 +106,9 @@ class ArchitectureTest {
         arrows.put(".fleet.checks",
                 and(node, "properties.name", "fleet.followers", "fleet.trials", "fleet.checks.model", "fleet.restarts"));
         arrows.put(".fleet.restarts.host",
-                and(List.of(), "raft", "fleet.followers", "fleet.checks", "fleet.checks.model", "fleet.restarts"));
+                and(List.of(ROOT), "raft", "cluster.ports", "cluster.node", "properties.name", "properties.state",
+                        "fleet.followers",
+                        "fleet.checks", "fleet.checks.model", "fleet.restarts"));
         arrows.put(".fleet.trials.host", and(node, "properties.name", "fleet.followers", "fleet.trials", "fleet.checks",
                 "fleet.checks.model"));
         arrows.put(".fleet.followers.host",
@@ -122,7 +124,7 @@ class ArchitectureTest {
         arrows.put(".cluster.disk", disk);
         arrows.put(".cluster.disk.mapdb", with(and(disk, "cluster.disk"), "org.mapdb..", "kotlin.."));
         arrows.put(".compat", List.of("io.vertx..", "io.netty..", SMALLRYE_CONFIG, "io.smallrye.common.expression..",
-                "io.quarkus.arc", "io.quarkus.arc.runtime"));
+                "io.quarkus.arc", "io.quarkus.arc.runtime", "io.quarkus.runtime"));
         arrows.put(".cluster.wire.tls",
                 List.of(ours("raft"), ours("raft.codec"), ours("cluster.ports"), ours("properties.state"),
                         ours("properties.secrets"), "io.vertx.core..", "io.netty..",
@@ -258,7 +260,7 @@ class ArchitectureTest {
                 "cluster.disk..", "cluster.wire..", "properties.secrets", "writes..",
                 "writes.call", "runtime.source", "runtime.schema", "runtime.usage", "runtime.live",
                 "runtime.checks", "health", "tool");
-        arrows.put(".runtime.boot", with(wiring, "org.jboss.logmanager.."));
+        arrows.put(".runtime.boot", with(and(wiring, "compat"), "org.jboss.logmanager.."));
         arrows.put(".runtime.telemetry", and(wiring, "runtime.boot"));
         arrows.put(".runtime", and(wiring, "runtime.boot", "runtime.telemetry", "runtime.trial"));
         // Everything that uses the state may use its commands, and catch the exception for wrong bytes.
@@ -508,7 +510,8 @@ class ArchitectureTest {
                         // LiveJobsProcessor registers these members.
                         "SchedulerInternals",
                         // In static initializers.
-                        "QuarkusCompat", "HttpInternals", "MapDbAvailability", "Quarkus3Compat", "Route", "StartReadiness",
+                        "QuarkusCompat", "HttpInternals", "MapDbAvailability", "Quarkus3Compat", "QuarkusLifecycle", "Route",
+                        "StartReadiness",
                         // The class that SmallRye Config has generated for a mapping, and one with a constant name.
                         "Quarkus4Compat");
     }

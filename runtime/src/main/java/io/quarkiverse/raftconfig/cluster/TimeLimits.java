@@ -19,6 +19,9 @@ public record TimeLimits(int factor) {
     /** The system property with the factor. Only for tests. */
     public static final String FACTOR_PROPERTY = "raft-config.test.time-factor";
 
+    /** The system property that shortens {@link #goodStart}. Only for tests. */
+    private static final String GOOD_START_PROPERTY = "raft-config.test.good-start-seconds";
+
     private static final int FACTOR_MAX = 100;
 
     public TimeLimits {
@@ -30,6 +33,14 @@ public record TimeLimits(int factor) {
     /** Must not be called by a static initializer, which a native executable runs during its build. */
     public static TimeLimits ofThisProcess() {
         return new TimeLimits(Integer.parseInt(System.getProperty(FACTOR_PROPERTY, "1")));
+    }
+
+    /**
+     * A start is good if the application still runs after this time. Some services connect to other systems late. Each restart
+     * waits for it, so tests shorten it, and the factor does not apply.
+     */
+    public Duration goodStart() {
+        return Duration.ofSeconds(Integer.getInteger(GOOD_START_PROPERTY, 30));
     }
 
     /** The timeout of a read or write whose caller has not chosen one. */

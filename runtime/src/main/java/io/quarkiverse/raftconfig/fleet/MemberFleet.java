@@ -29,6 +29,7 @@ import io.quarkiverse.raftconfig.fleet.followers.FeedFrame;
 import io.quarkiverse.raftconfig.fleet.followers.FeedFrameCodec;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.followers.FeedResponse;
+import io.quarkiverse.raftconfig.fleet.restarts.host.RestartCoordinator;
 import io.quarkiverse.raftconfig.fleet.restarts.host.RollCalls;
 import io.quarkiverse.raftconfig.fleet.trials.host.CoordinatedTrial;
 import io.quarkiverse.raftconfig.fleet.trials.host.DownstreamNodes;
@@ -152,8 +153,8 @@ public final class MemberFleet implements Fleet, MessageReceiver {
         return backupOffers;
     }
 
-    public RollCalls rollCalls() {
-        return rollCalls;
+    public RestartCoordinator restarts() {
+        return new RestartCoordinator(node, rollCalls, applications.starts());
     }
 
     @Override

@@ -27,6 +27,8 @@ public enum ReasonCode {
     NOT_POSSIBLE("{text}"),
     /** The API has no route for the path. */
     NO_SUCH_PATH("{text}"),
+    /** A restart was asked for an application of which no instance runs. */
+    NOTHING_TO_RESTART("{text}"),
     /** The member lacks a setting without which it would lose what is written. */
     STORE_NOT_DURABLE("Nothing was written, because the store would lose it: {text}"),
 

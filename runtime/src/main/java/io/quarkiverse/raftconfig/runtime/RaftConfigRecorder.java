@@ -15,6 +15,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
 import io.quarkiverse.raftconfig.runtime.boot.MappingValidator;
 import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
+import io.quarkiverse.raftconfig.runtime.boot.ThisProcess;
 import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
 import io.quarkiverse.raftconfig.runtime.checks.TrialHealthMonitor;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
@@ -83,6 +84,11 @@ public class RaftConfigRecorder {
     /** Recorded at static init, for a packaged application. */
     public void offerTool(Supplier<String[]> commandLine) {
         ToolCommand.readFrom(commandLine);
+    }
+
+    /** Recorded at static init, for a packaged application. */
+    public void release(long checksum) {
+        ThisProcess.hasRelease(checksum);
     }
 
     /** Recorded before {@link #configurationIsComplete}, which finds the names to which these refer. */

@@ -74,8 +74,16 @@ public final class StartReports {
 
     /** Sorted by application. */
     public synchronized List<FailedStarts> failures() {
-        boolean doAllAnswer = members.values().stream().noneMatch(it -> it.isSilent);
-        return table.failures(loop.nowMillis(), doAllAnswer).stream().filter(it -> !isAbandoned(it.latest())).toList();
+        return table.failures(loop.nowMillis(), doAllAnswer()).stream().filter(it -> !isAbandoned(it.latest())).toList();
+    }
+
+    /** As {@link StartTable#allFailures}. */
+    public synchronized List<InstanceStart> allFailures() {
+        return table.allFailures(loop.nowMillis(), doAllAnswer()).stream().filter(it -> !isAbandoned(it)).toList();
+    }
+
+    private boolean doAllAnswer() {
+        return members.values().stream().noneMatch(it -> it.isSilent);
     }
 
     /** As {@link StartTable#earliestOfGroup}. */

@@ -67,6 +67,8 @@ public final class FeedFrameCodec {
     private static final int WITH_INTERVAL = 4;
     /** The version of a resumption by a follower that answers roll calls. It has no further field. */
     private static final int WITH_ROLL_CALLS = 4;
+    /** Of {@code Starts}. */
+    private static final int WITH_ORIGINS = 4;
 
     /** A node of an earlier version announces so many builds besides its own, and leaves out the others without a sign. */
     private static final int FORMER_BUILDS_MAX = 31;
@@ -120,8 +122,8 @@ public final class FeedFrameCodec {
                             version < EXTENDED ? List.of() : in.all(20, ApplicationCodec::staleReader)))
             .add(4, FeedResponse.Failed.class, FeedFrameCodec::write, FeedFrameCodec::failed)
             .add(5, FeedResponse.Checked.class, FeedFrameCodec::write, FeedFrameCodec::checked)
-            .add(6, FeedResponse.Present.class, (out, it) -> out.all(it.instances(), RestartCodec::write),
-                    in -> new FeedResponse.Present(in.all(44, RestartCodec::instance)));
+            .add(6, FeedResponse.Present.class, (out, it) -> RestartCodec.write(out, it.instances()),
+                    (in, version) -> new FeedResponse.Present(RestartCodec.instances(in, version >= EXTENDED)));
 
     private static final Variants<FeedFrame, Integer> FRAMES = new Variants<FeedFrame, Integer>()
             .add(1, FeedFrame.Follow.class, (out, it) -> {
@@ -211,6 +213,8 @@ public final class FeedFrameCodec {
             return version(answer.response());
         } else if (frame instanceof FeedFrame.Census census) {
             return ApplicationCodec.version(census.builds());
+        } else if (frame instanceof FeedFrame.Starts starts && starts.all().anyMatch(it -> it.origin() != null)) {
+            return WITH_ORIGINS;
         } else if (frame instanceof FeedFrame.Starts starts
                 && starts.all().anyMatch(it -> it.inputs() != null && !it.inputs().invalid().isEmpty())) {
             return EXTENDED_AGAIN;
@@ -317,6 +321,8 @@ public final class FeedFrameCodec {
             return version(read.checkResults());
         } else if (response instanceof FeedResponse.Awaited awaited) {
             return awaited.stale().isEmpty() ? 1 : EXTENDED;
+        } else if (response instanceof FeedResponse.Present present) {
+            return RestartCodec.haveDetails(present.instances()) ? EXTENDED : 1;
         } else if (response instanceof FeedResponse.Failed failed) {
             return failed.violations().isEmpty() ? 1 : EXTENDED;
         } else if (response instanceof FeedResponse.Checked checked && checked.standalone() != null) {
@@ -501,11 +507,14 @@ public final class FeedFrameCodec {
 
     private static void write(ByteWriter out, FeedFrame.Starts starts) {
         out.optional(starts.own(), ApplicationCodec::write).all(starts.others(), ApplicationCodec::write);
-        if (isExtended(starts)) {
+        if (version(starts) >= EXTENDED) {
             starts.all().forEach(it -> ApplicationCodec.writeInputs(out, it));
         }
         if (version(starts) >= EXTENDED_AGAIN) {
             starts.all().forEach(it -> ApplicationCodec.writeInvalid(out, it));
+        }
+        if (version(starts) >= WITH_ORIGINS) {
+            starts.all().forEach(it -> out.optional(it.origin(), ApplicationCodec::write));
         }
     }
 
@@ -519,6 +528,10 @@ public final class FeedFrameCodec {
         if (version >= EXTENDED_AGAIN) {
             own = own == null ? null : ApplicationCodec.withInvalid(in, own);
             others.replaceAll(it -> ApplicationCodec.withInvalid(in, it));
+        }
+        if (version >= WITH_ORIGINS) {
+            own = own == null ? null : own.withOrigin(in.optional(ApplicationCodec::origin));
+            others.replaceAll(it -> it.withOrigin(in.optional(ApplicationCodec::origin)));
         }
         return new FeedFrame.Starts(own, others);
     }

@@ -6,8 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,7 @@ public final class StartTable {
     static final int GROUPS_OF_APPLICATION_MAX = 8;
     static final int GROUPS_MAX = 1_024;
 
-    /** In {@link InstanceStart#ORDER}. Only the first start of a group can be a good one. */
+    /** In {@link InstanceStart#ORDER}. Only the first start of a group can be the good one of a replica. */
     private final Map<Group, NavigableMap<InstanceStart, Entry>> groups = new LinkedHashMap<>();
     private long version;
 
@@ -40,30 +42,51 @@ public final class StartTable {
 
     private record Entry(InstanceStart start, long version, long addedAtMillis) {
         boolean isGood() {
-            return start.outcome() == Outcome.GOOD;
+            return start.outcome() == Outcome.GOOD && !start.isOfJob();
         }
     }
 
     /** @param now monotonic milliseconds */
-    public void add(long now, InstanceStart start) {
-        Group group = new Group(start.build().application(), start.build().profiles());
+    public void add(long now, InstanceStart reported) {
+        Group group = new Group(reported.build().application(), reported.build().profiles());
         NavigableMap<InstanceStart, Entry> starts = groups.computeIfAbsent(group, it -> new TreeMap<>(InstanceStart.ORDER));
+        InstanceStart start = isInSlotOfFailedReplica(reported, starts) ? reported.asOfReplica() : reported;
         InstanceStart good = goodOf(starts);
         Entry known = starts.get(start);
         if ((good != null && InstanceStart.ORDER.compare(start, good) < 0) || (known != null && !start.replaces(known.start))) {
             return;
         }
         boolean isNewGroup = starts.isEmpty();
-        starts.put(start, new Entry(start, ++version, now));
-        if (start.outcome() == Outcome.GOOD) {
+        Entry entry = new Entry(start, ++version, now);
+        starts.put(start, entry);
+        if (entry.isGood()) {
             starts.headMap(start, false).clear();
-        } else if (starts.size() > STARTS_MAX + (good == null ? 0 : 1)) {
-            starts.remove(good == null ? starts.firstKey() : starts.higherKey(good));
+        } else {
+            InstanceStart ofJob = lastGoodOfJob(starts);
+            List<InstanceStart> others = starts.values().stream().filter(it -> !it.isGood() && !it.start.equals(ofJob))
+                    .map(Entry::start).toList();
+            others.stream().limit(Math.max(0, others.size() - STARTS_MAX)).forEach(starts::remove);
         }
         if (isNewGroup) {
             limit(it -> it.application.equals(group.application), GROUPS_OF_APPLICATION_MAX);
             limit(it -> true, GROUPS_MAX);
         }
+    }
+
+    /** A replica that fails again and again may never get far enough to show that it is one. */
+    private static boolean isInSlotOfFailedReplica(InstanceStart start, NavigableMap<InstanceStart, Entry> starts) {
+        return start.isOfJob() && isFailure(start) && starts.values().stream().map(Entry::start)
+                .anyMatch(it -> isFailure(it) && Objects.equals(it.origin(), start.asOfReplica().origin()));
+    }
+
+    private static boolean isFailure(InstanceStart start) {
+        return start.outcome() == Outcome.FAILED || start.outcome() == Outcome.EXITED;
+    }
+
+    /** It ends only the failures of jobs, because a job does not run what a replica runs. */
+    private static @Nullable InstanceStart lastGoodOfJob(NavigableMap<InstanceStart, Entry> starts) {
+        return starts.descendingMap().values().stream().map(Entry::start)
+                .filter(it -> it.isOfJob() && it.outcome() == Outcome.GOOD).findFirst().orElse(null);
     }
 
     private static @Nullable InstanceStart goodOf(NavigableMap<InstanceStart, Entry> starts) {
@@ -85,10 +108,10 @@ public final class StartTable {
                 .map(it -> it.getValue().lastKey()).toList();
     }
 
-    /** The earliest start with the application and the profiles of {@code build}: their last good one, if there is one. */
+    /** The last good start with the application and the profiles of {@code build}, or else their earliest start. */
     public @Nullable InstanceStart earliestOfGroup(ApplicationBuild build) {
         NavigableMap<InstanceStart, Entry> starts = groups.get(new Group(build.application(), build.profiles()));
-        return starts == null ? null : starts.firstEntry().getValue().start;
+        return starts == null ? null : Objects.requireNonNullElse(lastGoodOfJob(starts), starts.firstEntry().getValue().start);
     }
 
     /** Rises with each change. */
@@ -105,15 +128,30 @@ public final class StartTable {
 
     /** @param countsLost false if a lost instance may have connected to a node that does not report it */
     public List<FailedStarts> failures(long now, boolean countsLost) {
-        Predicate<Entry> hasFailed = it -> switch (it.start.outcome()) {
+        return groups.values().stream().map(starts -> withoutSettledJobs(starts, failed(starts, now, countsLost)))
+                .filter(it -> !it.failures().isEmpty()).sorted(Comparator.comparing(it -> it.latest().build())).toList();
+    }
+
+    /** As {@link #failures}, also with those that the good start of a job has ended. One of them may be that of a replica. */
+    public List<InstanceStart> allFailures(long now, boolean countsLost) {
+        return groups.values().stream().flatMap(starts -> failed(starts, now, countsLost)).toList();
+    }
+
+    /** The latest first. */
+    private static Stream<InstanceStart> failed(NavigableMap<InstanceStart, Entry> starts, long now, boolean countsLost) {
+        return starts.descendingMap().values().stream().filter(it -> switch (it.start.outcome()) {
             case FAILED, EXITED -> true;
             case LOST -> countsLost && now - it.addedAtMillis >= RECONNECT_MILLIS;
             case OPEN, STOPPED, GOOD -> false;
-        };
-        return groups.values().stream()
-                .map(starts -> new FailedStarts(goodOf(starts),
-                        starts.descendingMap().values().stream().filter(hasFailed).map(Entry::start).toList()))
-                .filter(it -> !it.failures().isEmpty()).sorted(Comparator.comparing(it -> it.latest().build())).toList();
+        }).map(Entry::start);
+    }
+
+    private static FailedStarts withoutSettledJobs(NavigableMap<InstanceStart, Entry> starts, Stream<InstanceStart> failed) {
+        InstanceStart ofJob = lastGoodOfJob(starts);
+        List<InstanceStart> failures = failed
+                .filter(it -> !it.isOfJob() || ofJob == null || InstanceStart.ORDER.compare(it, ofJob) > 0).toList();
+        boolean areOfJobs = ofJob != null && failures.stream().allMatch(InstanceStart::isOfJob);
+        return new FailedStarts(areOfJobs ? ofJob : goodOf(starts), failures);
     }
 
     public void clear() {

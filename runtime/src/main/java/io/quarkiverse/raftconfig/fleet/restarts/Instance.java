@@ -7,8 +7,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
 
 /**
  * What one instance of an application has answered to a roll call.
@@ -17,9 +20,10 @@ import io.quarkiverse.raftconfig.fleet.checks.model.BuildInstances;
  * @param startRevision of the values with which it has started
  * @param oldValues the properties of which it keeps an older value until a restart, without their profiles
  * @param claim the number of its latest departure
+ * @param details null if it has not answered, or if it or a node that has passed the answer on has an earlier version
  */
 public record Instance(long process, String node, ApplicationBuild build, boolean isMember, Support support, Health health,
-        long startRevision, List<String> oldValues, Departure.Stage stage, long claim) {
+        long startRevision, List<String> oldValues, Departure.Stage stage, long claim, @Nullable InstanceDetails details) {
 
     public static final int NAMES_MAX = 100;
 
@@ -43,7 +47,7 @@ public record Instance(long process, String node, ApplicationBuild build, boolea
     public enum Health {
         /** Its node starts, stops, or lacks the revision. Its old values are not known. */
         UNKNOWN,
-        /** Its node is healthy, but a readiness check of the application is down. */
+        /** Its node is healthy, but a readiness or startup check of the application is down. */
         NOT_READY,
         READY,
         /** It has run for so long that a load balancer knows it. */
@@ -56,7 +60,7 @@ public record Instance(long process, String node, ApplicationBuild build, boolea
 
     /** Stands for an instance that has not answered. {@code node} is empty if its name is not known. */
     public static Instance absent(String node, ApplicationBuild build, boolean isMember, Support reason) {
-        return new Instance(0, node, build, isMember, reason, Health.UNKNOWN, 0, List.of(), Departure.Stage.STAYING, 0);
+        return new Instance(0, node, build, isMember, reason, Health.UNKNOWN, 0, List.of(), Departure.Stage.STAYING, 0, null);
     }
 
     /** Stands for the instances of {@code application} in {@code census}. */
@@ -75,9 +79,29 @@ public record Instance(long process, String node, ApplicationBuild build, boolea
                 .toList();
     }
 
-    /** A process that has started with {@code revision} has it, even if a later write has changed the value again. */
-    public boolean needsRestart(long revision) {
-        return !oldValues.isEmpty() && startRevision < revision;
+    public boolean needsRestart() {
+        return !oldValues.isEmpty();
+    }
+
+    /** Whether it has answered without details, so that only its readiness is known. */
+    public boolean lacksDetails() {
+        return process != 0 && details == null;
+    }
+
+    public @Nullable ProcessOrigin origin() {
+        return details == null ? null : details.origin();
+    }
+
+    /** The properties that it uses, and that were different at its start; null if not all of them are known. */
+    @Nullable
+    List<String> changedSinceStart() {
+        return details == null || details.changed().size() >= InstanceDetails.NAMES_MAX || oldValues.size() >= NAMES_MAX ? null
+                : Stream.concat(oldValues.stream(), details.changed().stream()).toList();
+    }
+
+    /** False if a liveness check is down, so that its supervisor may end it at any moment. */
+    boolean isLive() {
+        return details == null || details.downChecks().isEmpty();
     }
 
     public boolean isLeaving() {
@@ -95,6 +119,10 @@ public record Instance(long process, String node, ApplicationBuild build, boolea
 
     Instance staying() {
         return new Instance(process, node, build, isMember, support, health, startRevision, oldValues,
-                Departure.Stage.STAYING, claim);
+                Departure.Stage.STAYING, claim, details);
+    }
+
+    Instance with(@Nullable InstanceDetails known) {
+        return new Instance(process, node, build, isMember, support, health, startRevision, oldValues, stage, claim, known);
     }
 }

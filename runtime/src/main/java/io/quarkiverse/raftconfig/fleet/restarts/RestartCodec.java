@@ -1,11 +1,14 @@
 package io.quarkiverse.raftconfig.fleet.restarts;
 
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationCodec;
+import io.quarkiverse.raftconfig.fleet.restarts.RestartProgress.Away;
+import io.quarkiverse.raftconfig.fleet.restarts.RestartProgress.Before;
 import io.quarkiverse.raftconfig.raft.codec.ByteReader;
 import io.quarkiverse.raftconfig.raft.codec.ByteWriter;
 import io.quarkiverse.raftconfig.raft.codec.MalformedException;
@@ -13,7 +16,7 @@ import io.quarkiverse.raftconfig.raft.codec.MalformedException;
 /** The bytes of a roll call and its answer, and the text of a progress. {@code docs/formats.md} has both formats. */
 public final class RestartCodec {
 
-    private static final int PROGRESS_VERSION = 1;
+    private static final int PROGRESS_VERSION = 2;
     /** The place of a constant in its list is its byte. */
     private static final List<ExitOrder.Kind> KINDS = List.of(ExitOrder.Kind.CLAIM, ExitOrder.Kind.DRAIN, ExitOrder.Kind.EXIT,
             ExitOrder.Kind.STAY);
@@ -35,7 +38,41 @@ public final class RestartCodec {
         return new ExitOrder(in.i64(), in.natural(), ApplicationCodec.constant(KINDS, in));
     }
 
-    public static void write(ByteWriter out, Instance instance) {
+    /** An instance can't get more fields, because others follow it. So the details are appended to the whole list. */
+    public static void write(ByteWriter out, List<Instance> instances) {
+        out.all(instances, RestartCodec::write);
+        if (haveDetails(instances)) {
+            instances.forEach(it -> out.optional(it.details(), RestartCodec::write));
+        }
+    }
+
+    public static boolean haveDetails(List<Instance> instances) {
+        return instances.stream().anyMatch(it -> it.details() != null);
+    }
+
+    public static List<Instance> instances(ByteReader in, boolean haveDetails) {
+        List<Instance> instances = new ArrayList<>(in.all(44, RestartCodec::instance));
+        if (haveDetails) {
+            instances.replaceAll(it -> it.with(in.optional(RestartCodec::details)));
+        }
+        return instances;
+    }
+
+    private static void write(ByteWriter out, InstanceDetails details) {
+        out.field(details.origin(), ApplicationCodec::write).i64(details.probationMillis()).i64(details.drainMillis())
+                .all(details.changed(), ByteWriter::string).all(details.downChecks(), ByteWriter::string)
+                .all(details.failedBeans(), ByteWriter::string);
+    }
+
+    private static InstanceDetails details(ByteReader in) {
+        return new InstanceDetails(ApplicationCodec.origin(in), in.natural(), in.natural(), texts(in), texts(in), texts(in));
+    }
+
+    private static List<String> texts(ByteReader in) {
+        return in.all(4, ApplicationCodec::text);
+    }
+
+    private static void write(ByteWriter out, Instance instance) {
         out.i64(instance.process()).string(instance.node()).field(instance.build(), ApplicationCodec::write)
                 .flag(instance.isMember()).u8(SUPPORTS.indexOf(instance.support())).u8(HEALTHS.indexOf(instance.health()))
                 .i64(instance.startRevision()).all(instance.oldValues(), ByteWriter::string)
@@ -43,20 +80,37 @@ public final class RestartCodec {
                 .i64(instance.claim());
     }
 
-    public static Instance instance(ByteReader in) {
+    private static Instance instance(ByteReader in) {
         return new Instance(in.i64(), ApplicationCodec.text(in), ApplicationCodec.build(in), in.flag(),
                 ApplicationCodec.constant(SUPPORTS, in), ApplicationCodec.constant(HEALTHS, in), in.natural(),
-                in.all(4, ApplicationCodec::text), ApplicationCodec.constant(STAGES, in), in.natural());
+                texts(in), ApplicationCodec.constant(STAGES, in), in.natural(), null);
     }
 
     public static String text(RestartProgress progress) {
-        ByteWriter out = new ByteWriter().u8(PROGRESS_VERSION).i64(progress.revision())
-                .optional(progress.before(), (to, it) -> to.i32(it.instances()).i32(it.ready()).flag(it.isComplete()))
-                .i32(progress.updated())
-                .all(progress.away(), (to, it) -> to.i64(it.process()).i64(it.claim()).string(it.node())
-                        .field(it.build(), ApplicationCodec::write).i64(it.sinceMillis()))
+        ByteWriter out = new ByteWriter().u8(PROGRESS_VERSION).string(progress.cluster()).i64(progress.revision())
+                .optional(progress.before(), RestartCodec::write).i32(progress.updated())
+                .all(progress.away(), RestartCodec::write).optional(progress.first(), RestartCodec::write)
                 .i64(progress.progressAtMillis());
         return Base64.getUrlEncoder().withoutPadding().encodeToString(out.toArray());
+    }
+
+    private static void write(ByteWriter out, Before before) {
+        out.i32(before.instances()).i32(before.ready()).flag(before.isComplete()).all(before.names(), ByteWriter::string)
+                .all(before.failedBeans(), ByteWriter::string);
+    }
+
+    private static Before before(ByteReader in) {
+        return new Before(in.count(0), in.count(0), in.flag(), texts(in), texts(in));
+    }
+
+    private static void write(ByteWriter out, Away away) {
+        out.i64(away.process()).i64(away.claim()).string(away.node()).field(away.build(), ApplicationCodec::write)
+                .optional(away.origin(), ApplicationCodec::write).flag(away.isWriteOnlySuspect()).i64(away.sinceMillis());
+    }
+
+    private static Away away(ByteReader in) {
+        return new Away(in.i64(), in.natural(), ApplicationCodec.text(in), ApplicationCodec.build(in),
+                in.optional(ApplicationCodec::origin), in.flag(), in.natural());
     }
 
     /** Null unless {@link #text} has made {@code text}. */
@@ -66,11 +120,9 @@ public final class RestartCodec {
             if (in.u8() != PROGRESS_VERSION) {
                 return null;
             }
-            RestartProgress progress = new RestartProgress(in.natural(),
-                    in.optional(from -> new RestartProgress.Before(from.count(0), from.count(0), from.flag())), in.count(0),
-                    in.all(36, from -> new RestartProgress.Away(from.i64(), from.natural(), ApplicationCodec.text(from),
-                            ApplicationCodec.build(from), from.natural())),
-                    in.natural());
+            RestartProgress progress = new RestartProgress(ApplicationCodec.text(in), in.natural(),
+                    in.optional(RestartCodec::before), in.count(0), in.all(38, RestartCodec::away),
+                    in.optional(RestartCodec::away), in.natural());
             in.end();
             return progress;
         } catch (IllegalArgumentException | MalformedException e) {

@@ -40,13 +40,25 @@ public record RestartGroup(String application, long revision, Members members, L
     }
 
     List<Instance> outdated() {
-        return select(it -> it.needsRestart(revision));
+        return select(Instance::needsRestart);
     }
 
     /** The properties for which an instance waits for a restart. */
     public List<String> waitingNames() {
         return outdated().stream().flatMap(it -> it.oldValues().stream()).sorted().distinct().limit(Instance.NAMES_MAX)
                 .toList();
+    }
+
+    /** The live beans that no instance has been able to create. */
+    List<String> beansFailedEverywhere() {
+        List<List<String>> failed = instances().stream().flatMap(it -> Stream.ofNullable(it.details()))
+                .map(InstanceDetails::failedBeans).toList();
+        return failed.stream().limit(1).flatMap(List::stream).filter(bean -> failed.stream().allMatch(it -> it.contains(bean)))
+                .toList();
+    }
+
+    boolean hasAnswered(long process) {
+        return answers.stream().anyMatch(it -> it.process() == process);
     }
 
     /** The members that have not answered. Their followers are missing too. */
@@ -68,7 +80,7 @@ public record RestartGroup(String application, long revision, Members members, L
     }
 
     /** Instances with other profiles serve other clients. */
-    private List<Instance> othersLike(Instance instance) {
+    List<Instance> othersLike(Instance instance) {
         return select(it -> it.process() != instance.process() && it.build().profiles().equals(instance.build().profiles()));
     }
 
@@ -90,7 +102,8 @@ public record RestartGroup(String application, long revision, Members members, L
                     + "it ends";
         } else if (instance.isMember() && members.voters().size() == 2) {
             return "the store has two voters, and would lose its majority. Add a third one";
-        } else if (instance.isMember() && answers.stream().anyMatch(it -> it.isMember() && isEarlier(it))) {
+        } else if (instance.isMember()
+                && answers.stream().anyMatch(it -> it.isMember() && (isEarlier(it) || it.lacksDetails()))) {
             return "a member has an earlier version of the extension. Finish its update";
         } else if (!others.isEmpty() && others.stream().allMatch(RestartGroup::isEarlier)) {
             return "the other instances have an earlier version of the extension, and don't report whether they are ready";
@@ -105,7 +118,7 @@ public record RestartGroup(String application, long revision, Members members, L
     /** Why {@code instance} may not go now; null if it may. Each other instance that is leaving counts as down. */
     @Nullable
     String obstacle(Instance instance, boolean acceptsDowntime) {
-        if (!instance.needsRestart(revision) || instance.health() == Health.UNKNOWN) {
+        if (!instance.needsRestart() || instance.health() == Health.UNKNOWN) {
             return instance.node() + " does not report an old value";
         } else if (whyByHand(instance) != null || (causesDowntime(instance) && !acceptsDowntime)) {
             return instance.node() + " can't be restarted without downtime";
@@ -114,7 +127,8 @@ public record RestartGroup(String application, long revision, Members members, L
         }
         List<Instance> others = othersLike(instance);
         boolean needsSubstitute = instance.isAtLeast(Health.READY) && !others.isEmpty();
-        boolean hasSubstitute = others.stream().anyMatch(it -> it.serves() && it.isAtLeast(Health.ESTABLISHED));
+        boolean hasSubstitute = others.stream()
+                .anyMatch(it -> it.serves() && it.isAtLeast(Health.ESTABLISHED) && (it.isLive() || !instance.isLive()));
         return needsSubstitute && !hasSubstitute
                 ? "no instance other than " + instance.node() + " has been ready for long enough"
                 : null;

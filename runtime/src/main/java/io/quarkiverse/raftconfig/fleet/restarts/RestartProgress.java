@@ -6,36 +6,56 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
 
 /**
  * What a restart remembers between its steps. The caller keeps it, so any member can make the next step, and a step can be
  * repeated.
  *
- * @param revision that the instances are to use
+ * @param cluster in which {@code revision} counts
+ * @param revision whose values the instances are to use
  * @param before null until all instances have answered one roll call
- * @param updated how many ready instances had the revision before those in {@code away} left
- * @param progressAtMillis when the restart began, or an instance last exited or came back; since 1970
+ * @param updated how many healthy instances had the values before those in {@code away} left
+ * @param first the instance that has left to try the values, until one of its release has had a good start with them
+ * @param progressAtMillis when the restart began, or an instance last exited, came back or had a good start; since 1970
  */
-public record RestartProgress(long revision, @Nullable Before before, int updated, List<Away> away, long progressAtMillis) {
+public record RestartProgress(String cluster, long revision, @Nullable Before before, int updated, List<Away> away,
+        @Nullable Away first, long progressAtMillis) {
 
     /**
      * The instances before the first one left.
      *
      * @param isComplete whether all members had answered, so that no follower was missed
+     * @param names the properties for which they waited
+     * @param failedBeans the live beans that none of them could create. These say nothing about the new values
      */
-    public record Before(int instances, int ready, boolean isComplete) {
+    public record Before(int instances, int ready, boolean isComplete, List<String> names, List<String> failedBeans) {
     }
 
-    /** An instance that is leaving, or has left and is not back. */
-    public record Away(long process, long claim, String node, ApplicationBuild build, long sinceMillis) {
+    /**
+     * An instance that is leaving, or has left and is not back.
+     *
+     * @param origin null for an earlier version
+     * @param isWriteOnlySuspect as {@link StartEvidence#isWriteOnlySuspect}, when it last answered
+     */
+    public record Away(long process, long claim, String node, ApplicationBuild build, @Nullable ProcessOrigin origin,
+            boolean isWriteOnlySuspect, long sinceMillis) {
+
+        Away judged(boolean isOnlySuspect) {
+            return new Away(process, claim, node, build, origin, isOnlySuspect, sinceMillis);
+        }
+
+        boolean hasSlotOf(@Nullable ProcessOrigin other) {
+            return origin != null && other != null && origin.slot() == other.slot();
+        }
     }
 
     public RestartProgress {
         away = List.copyOf(away);
     }
 
-    public static RestartProgress begin(long revision, long now) {
-        return new RestartProgress(revision, null, 0, List.of(), now);
+    public static RestartProgress begin(String cluster, long revision, long now) {
+        return new RestartProgress(cluster, revision, null, 0, List.of(), null, now);
     }
 
     /** Notes the instances that are leaving, also those that another caller or a lost step has chosen, and those that stay. */
@@ -44,10 +64,15 @@ public record RestartProgress(long revision, @Nullable Before before, int update
         for (Instance instance : instances) {
             noted.removeIf(it -> it.process == instance.process() && (!instance.isLeaving() || it.claim != instance.claim()));
             if (instance.isLeaving() && noted.stream().noneMatch(it -> it.process == instance.process())) {
-                noted.add(new Away(instance.process(), instance.claim(), instance.node(), instance.build(), now));
+                noted.add(new Away(instance.process(), instance.claim(), instance.node(), instance.build(), instance.origin(),
+                        false, now));
             }
         }
-        return new RestartProgress(revision, before, updated, noted, progressAtMillis);
+        return new RestartProgress(cluster, revision, before, updated, noted, first, progressAtMillis);
+    }
+
+    RestartProgress advancedAt(long now) {
+        return new RestartProgress(cluster, revision, before, updated, away, first, now);
     }
 
     /** Whether an earlier roll call has shown this departure. */

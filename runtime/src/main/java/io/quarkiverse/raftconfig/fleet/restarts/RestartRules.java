@@ -17,6 +17,7 @@ import io.quarkiverse.raftconfig.fleet.restarts.Instance.Health;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
 import io.quarkiverse.raftconfig.fleet.restarts.RestartProgress.Away;
 import io.quarkiverse.raftconfig.fleet.restarts.RestartProgress.Before;
+import io.quarkiverse.raftconfig.fleet.restarts.RestartStep.Failure;
 import io.quarkiverse.raftconfig.fleet.restarts.RestartStep.State;
 
 /**
@@ -39,49 +40,67 @@ public final class RestartRules {
             .thenComparingLong(Instance::process);
 
     /** @param deadlineMillis how long the restart may make no progress */
-    public record Terms(boolean acceptsDowntime, long deadlineMillis) {
+    public record Terms(boolean acceptsDowntime, long deadlineMillis, long goodStartMillis) {
     }
 
     private final RestartGroup group;
     private final Terms terms;
     private final long now;
     private final RestartProgress earlier;
+    private final StoreKnowledge store;
+    private final Probation probation;
+    private final StartEvidence evidence;
+    /** The instances that have left for this restart, as far as it still remembers them. */
+    private final List<Away> ended;
     private final List<Away> returned;
     private RestartProgress progress;
 
-    private RestartRules(RestartGroup group, RestartProgress earlier, Terms terms, long now) {
+    private RestartRules(RestartGroup group, StoreKnowledge store, RestartProgress earlier, Terms terms, long now) {
         this.group = group;
+        this.store = store;
         this.terms = terms;
         this.now = now;
         this.earlier = earlier;
         RestartProgress seen = earlier.seeing(group.instances(), now);
+        Before before = seen.before() == null ? countBefore() : seen.before();
+        this.ended = Stream.concat(Stream.ofNullable(seen.first()), seen.away().stream())
+                .filter(away -> group.select(it -> it.process() == away.process() && it.stage() != Stage.EXITING).isEmpty())
+                .distinct().toList();
+        this.probation = new Probation(group, store, before, ended.isEmpty() ? null : ended.getFirst());
+        this.evidence = new StartEvidence(group, store, probation, ended);
         this.returned = returned(seen);
-        List<Away> away = seen.away().stream().filter(it -> !returned.contains(it)).toList();
-        this.progress = new RestartProgress(seen.revision(), seen.before() == null ? countBefore() : seen.before(),
-                earlier.away().isEmpty() || away.isEmpty() ? updated() : seen.updated() + returned.size(), away,
-                returned.isEmpty() ? seen.progressAtMillis() : now);
+        List<Away> away = seen.away().stream().filter(it -> !returned.contains(it)).map(this::judged).toList();
+        Away first = ended.stream().filter(it -> !probation.isPassedFor(it.build(), it.origin())).findFirst().orElse(null);
+        boolean hasAdvanced = !returned.isEmpty() || (first == null && seen.first() != null);
+        this.progress = new RestartProgress(seen.cluster(), seen.revision(), before,
+                earlier.away().isEmpty() || away.isEmpty() ? updated() : seen.updated() + returned.size(), away, first,
+                hasAdvanced ? now : seen.progressAtMillis());
     }
 
     /**
      * A step whose progress has not counted the instances yet gives no orders. So the first one is a preview.
      *
-     * @param failedStart the latest of the application, if it had the values of the revision or later ones
      * @param now since 1970
      */
-    public static RestartStep step(RestartGroup group, @Nullable InstanceStart failedStart, RestartProgress progress,
-            Terms terms, long now) {
-        RestartRules rules = new RestartRules(group, progress, terms, now);
-        return failedStart == null ? rules.goOn() : rules.failed(failedStart);
+    public static RestartStep step(RestartGroup group, StoreKnowledge store, RestartProgress progress, Terms terms, long now) {
+        return new RestartRules(group, store, progress, terms, now).decide();
     }
 
     private @Nullable Before countBefore() {
         return !group.unknown().isEmpty() ? null
                 : new Before(group.instances().size(), group.select(it -> it.isAtLeast(Health.READY)).size(),
-                        group.missingMembers().isEmpty());
+                        group.missingMembers().isEmpty(), group.waitingNames(), group.beansFailedEverywhere());
+    }
+
+    /** The checks of an instance that is stopping say nothing about it. */
+    private Away judged(Away away) {
+        return group
+                .select(it -> it.process() == away.process() && it.isAtLeast(Health.NOT_READY) && it.stage() != Stage.EXITING)
+                .stream().findFirst().map(it -> away.judged(evidence.isWriteOnlySuspect(it))).orElse(away);
     }
 
     private int updated() {
-        return group.select(it -> it.serves() && !it.needsRestart(group.revision())).size();
+        return group.select(it -> it.serves() && probation.isHealthy(it) && !it.needsRestart()).size();
     }
 
     /** Counts decide how many are back, because a new process may have another name. Names only choose among them. */
@@ -90,24 +109,69 @@ public final class RestartRules {
         int staying = group.select(it -> !it.isLeaving() && it.support() != Support.SILENT).size();
         int missing = before == null ? 0 : Math.max(0, before.instances() - staying);
         int back = Math.min(updated() - seen.updated(), seen.away().size() - missing);
-        return seen.away().stream().filter(away -> group.select(it -> it.process() == away.process()).isEmpty())
+        return seen.away().stream().filter(away -> !group.hasAnswered(away.process()))
                 .sorted(Comparator
                         .comparing(away -> group.select(it -> it.serves() && it.node().equals(away.node())).isEmpty()))
                 .limit(Math.max(0, back)).toList();
     }
 
-    private RestartStep failed(InstanceStart start) {
-        boolean hasWaited = Stream
-                .concat(progress.away().stream().map(Away::build), group.outdated().stream().map(Instance::build))
-                .anyMatch(start.build()::equals);
-        boolean isReported = start.outcome() != InstanceStart.Outcome.LOST;
-        boolean isFirst = hasWaited && isReported && group.select(this::hasStartedWithRevision).isEmpty();
-        return new RestartStep(State.FAILED, start.node() + " has failed to start with revision " + start.revision()
-                + ", so no other instance is restarted.", progress, returned, recalls(), isFirst);
+    private RestartStep decide() {
+        if (!progress.cluster().equals(store.cluster())) {
+            return overtaken("The store was restored during the restart.");
+        }
+        Instance broken = probation.broken();
+        InstanceStart failure = evidence.failure(progress.first());
+        if (broken != null) {
+            return failed(broken.node() + " has started with the values, but " + String.join(", and ", probation.faults(broken))
+                    + ".", new Failure(failure, broken.node(), evidence.blamesWrite(broken, progress.first())));
+        } else if (failure != null) {
+            return failed(failure, evidence.blamesWrite(failure, progress.first()));
+        }
+        List<String> rewritten = rewritten();
+        if (!rewritten.isEmpty()) {
+            return overtaken("After revision " + group.revision() + ", a write has changed " + RestartGroup.listed(rewritten)
+                    + ".");
+        }
+        for (Away away : ended) {
+            if (!group.select(it -> isOtherRelease(it, away)).isEmpty()) {
+                return stop(State.INCOMPLETE, away.node() + " has come back as another release, so no other instance is "
+                        + "restarted. Its image or its files have changed since its last start. Roll out one release to all "
+                        + "instances, which also gives them the values.", null);
+            }
+        }
+        return goOn();
     }
 
-    private boolean hasStartedWithRevision(Instance instance) {
-        return instance.startRevision() >= group.revision() && instance.isAtLeast(Health.READY);
+    private RestartStep failed(InstanceStart start, boolean blamesWrite) {
+        String running = group.select(it -> it.node().equals(start.node()) && !probation.faults(it).isEmpty()).stream()
+                .map(Instance::node).findFirst().orElse(null);
+        return failed(start.node() + " has failed to start with revision " + start.revision()
+                + ", so no other instance is restarted.", new Failure(start, running, blamesWrite));
+    }
+
+    private RestartStep failed(String detail, Failure failure) {
+        return stop(State.FAILED, detail, failure);
+    }
+
+    /** The properties of this restart whose values are no longer those of its revision. Nobody has asked for the later ones. */
+    private List<String> rewritten() {
+        Before before = progress.before();
+        List<String> names = Stream.concat(group.waitingNames().stream(),
+                before == null ? Stream.empty() : before.names().stream()).toList();
+        return group.instances().stream().map(Instance::build).distinct()
+                .flatMap(it -> store.differingFrom(group.revision(), it).stream()).filter(names::contains).distinct().toList();
+    }
+
+    private RestartStep overtaken(String cause) {
+        List<String> differing = group.outdated().stream().map(Instance::node).toList();
+        return stop(State.INCOMPLETE, cause + (differing.isEmpty() ? ""
+                : " These instances differ from the stored values: " + RestartGroup.listed(differing) + ".")
+                + " To give all instances the present values, ask for the restart again.", null);
+    }
+
+    private static boolean isOtherRelease(Instance instance, Away predecessor) {
+        return instance.isAtLeast(Health.NOT_READY) && !instance.needsRestart() && predecessor.hasSlotOf(instance.origin())
+                && !Probation.isSameRelease(predecessor.origin(), instance.origin());
     }
 
     private RestartStep goOn() {
@@ -122,7 +186,12 @@ public final class RestartRules {
         List<Instance> candidates = group.outdated().stream().filter(it -> group.whyByHand(it) == null).sorted(order())
                 .toList();
         if (candidates.isEmpty()) {
-            return finish();
+            String unproven = unproven();
+            return unproven == null ? finish() : waitBecause(unproven);
+        }
+        InstanceStart failure = earlierFailure(candidates.getFirst());
+        if (failure != null) {
+            return awaitRetry(failure);
         }
         for (Instance candidate : candidates) {
             if (group.causesDowntime(candidate) && !terms.acceptsDowntime()) {
@@ -133,9 +202,40 @@ public final class RestartRules {
         return claim(candidates);
     }
 
-    /** An instance that is not ready takes no requests with it. The caller's connection may end with its member. */
+    /** An instance that is not healthy has nothing to lose, and may need the restart for its repair. */
+    private @Nullable InstanceStart earlierFailure(Instance next) {
+        return probation.isHealthy(next) && !probation.isPassedFor(next) ? evidence.earlierFailure(next) : null;
+    }
+
+    private RestartStep awaitRetry(InstanceStart failure) {
+        String reason = failure.node() + " has failed to start with a value that still waits, and no start has succeeded since";
+        return !isLate() ? waitBecause(reason)
+                : failed(reason + ". Undo or correct the value, or start one instance by hand to test it.",
+                        new Failure(failure, null, false));
+    }
+
+    /** Why the values are still being tried; null if they are not. */
+    private @Nullable String unproven() {
+        List<String> trying = probation.trying().stream().map(Instance::node).toList();
+        if (!trying.isEmpty()) {
+            return RestartGroup.listed(trying) + " must first run for the time of a good start";
+        }
+        Away first = progress.first();
+        return first == null || isReplacedByRollout(first) ? null
+                : "no process in place of " + first.node() + " has had a good start";
+    }
+
+    /** Whether all instances are there, and none has the release of {@code first} any more. */
+    private boolean isReplacedByRollout(Away first) {
+        Before before = progress.before();
+        return before != null && group.instances().size() >= before.instances() && group
+                .select(it -> it.build().equals(first.build()) && Probation.isSameRelease(it.origin(), first.origin()))
+                .isEmpty();
+    }
+
+    /** An instance that is not healthy goes first. The caller's connection may end with its member. */
     private Comparator<Instance> order() {
-        return Comparator.<Instance, Boolean> comparing(it -> it.isAtLeast(Health.READY))
+        return Comparator.<Instance, Boolean> comparing(probation::isHealthy)
                 .thenComparing(it -> it.isMember() && it.node().equals(group.members().self()))
                 .thenComparing(Instance::node, Comparator.reverseOrder()).thenComparingLong(Instance::process);
     }
@@ -144,40 +244,40 @@ public final class RestartRules {
     private @Nullable String awaited() {
         Before before = progress.before();
         if (!progress.away().isEmpty()) {
-            return "no new process is ready in place of "
+            return "no new process is healthy in place of "
                     + RestartGroup.listed(progress.away().stream().map(Away::node).toList());
         } else if (before == null || !group.unknown().isEmpty()) {
             return "the values of " + RestartGroup.listed(group.unknown()) + " are not known";
         } else if (group.instances().size() < before.instances()) {
             return "only " + group.instances().size() + " of " + before.instances() + " instances are connected";
         }
-        List<String> notReady = group.select(it -> it.startRevision() >= group.revision() && it.health() == Health.NOT_READY)
-                .stream().map(Instance::node).toList();
-        return notReady.isEmpty() ? null : "these have the new values, but are not ready: " + RestartGroup.listed(notReady);
+        List<String> unhealthy = probation.unhealthy().stream().map(Instance::node).toList();
+        return unhealthy.isEmpty() ? null
+                : "these have the new values, but are not healthy: " + RestartGroup.listed(unhealthy);
     }
 
     private RestartStep claim(List<Instance> candidates) {
         Before before = Objects.requireNonNull(progress.before());
         Instance first = candidates.get(0);
         int serving = group.select(Instance::serves).size();
-        String obstacle = group.obstacle(first, terms.acceptsDowntime());
+        String obstacle = obstacle(group, first);
         if (serving < before.ready()) {
             return waitBecause("only " + serving + " instances are ready, and " + before.ready() + " were before");
         } else if (obstacle != null || isLate()) {
             return waitBecause(Objects.requireNonNullElse(obstacle, first.node() + " has not left"));
         }
         List<Instance> chosen = candidates.stream()
-                .filter(it -> it.isMember() == first.isMember() && it.build().equals(first.build()))
+                .filter(it -> it.isMember() == first.isMember() && it.build().equals(first.build())
+                        && Probation.isSameRelease(it.origin(), first.origin()))
                 .limit(atOnce(first)).toList();
         return running("Next: " + RestartGroup.listed(chosen.stream().map(Instance::node).toList()) + ".",
                 chosen.stream().map(it -> ExitOrder.to(it, Kind.CLAIM)).toList());
     }
 
-    /** One member, or one follower until its build has started with the values. Then a quarter. */
+    /** One member, or one follower until the values have passed their probation. Then a quarter. */
     private int atOnce(Instance first) {
         List<Instance> ofBuild = group.select(it -> it.build().equals(first.build()) && it.serves());
-        boolean isTried = ofBuild.stream().anyMatch(this::hasStartedWithRevision);
-        return first.isMember() || !isTried ? 1 : Math.max(1, Math.min(AT_ONCE_MAX, ofBuild.size() / 4));
+        return first.isMember() || !probation.isPassedFor(first) ? 1 : Math.max(1, Math.min(AT_ONCE_MAX, ofBuild.size() / 4));
     }
 
     private RestartStep advance(List<Instance> leaving) {
@@ -189,26 +289,47 @@ public final class RestartRules {
             }
         }
         if (earlier.before() != null && orders.stream().anyMatch(it -> it.kind() == Kind.EXIT)) {
-            progress = new RestartProgress(progress.revision(), progress.before(), progress.updated(), progress.away(), now);
+            progress = progress.advancedAt(now);
         }
         return running("Leaving the load balancer: " + RestartGroup.listed(leaving.stream().map(Instance::node).toList()) + ".",
                 orders);
     }
 
+    /**
+     * Why {@code instance} may not leave the load balancer now; null if it may.
+     *
+     * @param answers the group, perhaps as if some instances were staying
+     */
+    private @Nullable String obstacle(RestartGroup answers, Instance instance) {
+        String obstacle = answers.obstacle(instance, terms.acceptsDowntime());
+        if (obstacle != null || probation.isPassedFor(instance)) {
+            return obstacle;
+        } else if (!answers.select(it -> it.isLeaving() && it.process() != instance.process()).isEmpty()
+                || !group.unknown().isEmpty() || earlierFailure(instance) != null) {
+            return "another instance tries the values first";
+        }
+        return probation.allowsEarlyDrain(instance) ? null : unproven();
+    }
+
     private @Nullable Kind nextOrder(Instance instance) {
-        if (group.obstacle(instance, terms.acceptsDowntime()) != null) {
+        if (obstacle(group, instance) != null) {
             RestartGroup afterYielding = group
                     .ifStaying(it -> it.stage() == Stage.CLAIMED && PRECEDENCE.compare(instance, it) < 0);
-            return afterYielding.obstacle(instance, terms.acceptsDowntime()) == null ? null : Kind.STAY;
+            return obstacle(afterYielding, instance) == null ? null : Kind.STAY;
         } else if (!earlier.knows(instance)) {
             // This roll call may have asked the others before the claim.
             return null;
         }
         return switch (instance.stage()) {
             case CLAIMED -> Kind.DRAIN;
-            case DRAINED -> Kind.EXIT;
+            case DRAINED -> mayExit(instance) ? Kind.EXIT : null;
             case STAYING, DRAINING, EXITING -> null;
         };
+    }
+
+    /** The caller must already have what is known about the first instance, because the response to this step may be lost. */
+    private boolean mayExit(Instance drained) {
+        return probation.isPassedFor(drained) || (unproven() == null && earlier.away().containsAll(progress.away()));
     }
 
     private RestartStep finish() {
@@ -244,29 +365,35 @@ public final class RestartRules {
         } else if (instance.support() == Support.PINNED) {
             return "quarkus.raft-config.startup.values keeps the old values. Remove that setting";
         }
-        return instance.needsRestart(group.revision()) ? group.whyByHand(instance) : null;
+        return instance.needsRestart() ? group.whyByHand(instance) : null;
     }
 
+    /** The time of a good start does not count, because no deadline can shorten it. */
     private boolean isLate() {
-        return now - progress.progressAtMillis() > terms.deadlineMillis();
+        boolean isOnProbation = progress.away().isEmpty() && !probation.trying().isEmpty();
+        return now - progress.progressAtMillis() > terms.deadlineMillis() + (isOnProbation ? terms.goodStartMillis() : 0);
     }
 
     private RestartStep waitBecause(String reason) {
-        return !isLate() ? running("Waiting, because " + reason + ".", List.of())
+        return !isLate()
+                ? new RestartStep(State.RUNNING, "Waiting, because " + reason + ".", progress, returned, List.of(), true, null)
                 : end(State.TIMED_OUT, "The restart has stopped at its deadline, because " + reason + ". No failed start was "
                         + "reported. If an instance was removed on purpose, ask for the restart again.");
     }
 
     private RestartStep running(String detail, List<ExitOrder> orders) {
-        return new RestartStep(State.RUNNING, detail, progress, returned, earlier.before() == null ? List.of() : orders, false);
+        return new RestartStep(State.RUNNING, detail, progress, returned, earlier.before() == null ? List.of() : orders, false,
+                null);
     }
 
     private RestartStep end(State state, String detail) {
-        return new RestartStep(state, detail, progress, returned, List.of(), false);
+        return new RestartStep(state, detail, progress, returned, List.of(), false, null);
     }
 
-    private List<ExitOrder> recalls() {
-        return earlier.before() == null ? List.of()
+    /** Ends the restart, and returns the instances that are leaving to the load balancer. */
+    private RestartStep stop(State state, String detail, @Nullable Failure failure) {
+        List<ExitOrder> recalls = earlier.before() == null ? List.of()
                 : group.select(Instance::isLeaving).stream().map(it -> ExitOrder.to(it, Kind.STAY)).toList();
+        return new RestartStep(state, detail, progress, returned, recalls, false, failure);
     }
 }

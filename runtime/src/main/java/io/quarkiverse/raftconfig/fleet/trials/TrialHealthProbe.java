@@ -42,8 +42,8 @@ public interface TrialHealthProbe {
         TRYING
     }
 
-    /** Whether it knows no reason to keep requests from the application. Restarts ask this, outside of a trial. May block. */
-    default boolean isReady() {
-        return true;
+    /** Restarts ask this, outside of a trial. May block. */
+    default CheckedHealth checkHealth() {
+        return CheckedHealth.UP;
     }
 }

@@ -18,6 +18,7 @@ import jakarta.enterprise.inject.spi.Bean;
 import jakarta.inject.Singleton;
 
 import io.quarkiverse.raftconfig.ConfigScoped;
+import io.quarkiverse.raftconfig.fleet.trials.CheckedHealth;
 import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe;
 import io.quarkiverse.raftconfig.runtime.live.ConfigScopeContext;
 import io.quarkiverse.raftconfig.runtime.schema.ExtensionConfigValidator;
@@ -75,8 +76,9 @@ final class ArcBeans {
         return beans;
     }
 
-    /** Whether the application's own readiness checks are up. May block. */
-    static boolean areReady() {
-        return Arc.container().select(TrialHealthProbe.class).stream().allMatch(TrialHealthProbe::isReady);
+    /** Runs the application's own health checks. May block. */
+    static CheckedHealth checkHealth() {
+        return Arc.container().select(TrialHealthProbe.class).stream().map(TrialHealthProbe::checkHealth)
+                .reduce(CheckedHealth.UP, CheckedHealth::and);
     }
 }

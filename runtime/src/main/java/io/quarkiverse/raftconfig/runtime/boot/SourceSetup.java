@@ -63,6 +63,10 @@ record SourceSetup(ValidatedSettings settings, Schema schema, ConfigSourceContex
         }
     }
 
+    boolean isInitJob() {
+        return SettingsReader.isTrue(context, "quarkus.init-and-exit", false);
+    }
+
     /** For the report of a start, which may fail before the configuration is complete. */
     ApplicationBuild build() {
         String name = settings

@@ -3,6 +3,7 @@ package io.quarkiverse.raftconfig.runtime.boot;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,11 @@ public final class StartAttempt {
             // The failure is still reported. The message may contain a value.
             RaftConfigLog.LOG.debugf("The values of the failed start were not checked: %s", e.getClass().getName());
         }
+    }
+
+    /** True for the stored names that the application declares, or has read so far. */
+    Predicate<String> usedNames() {
+        return inputs.used();
     }
 
     /** For the report of a failure, which may also follow {@link #succeeded}. */

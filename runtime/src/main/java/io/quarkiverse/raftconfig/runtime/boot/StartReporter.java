@@ -11,26 +11,22 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-import jakarta.enterprise.inject.Any;
-
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.ports.NodeEventLoop;
+import io.quarkiverse.raftconfig.compat.QuarkusLifecycle;
 import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart.Outcome;
 import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
+import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
-import io.quarkus.arc.Arc;
 import io.quarkus.runtime.ApplicationLifecycleManager;
-import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.init.InitializationTaskRecorder;
 
 /** Decides how the start of the application has ended, and reports that to the store (docs/design/checks.md). Thread-safe. */
 final class StartReporter {
-    /** A start is good if the application still runs after this time. Some services connect to other systems late. */
-    private static final Duration GOOD_AFTER = Duration.ofSeconds(30);
     /** How the JDK names the thread that handles a signal. That thread runs until the process ends. */
     private static final Pattern SIGNAL_HANDLER = Pattern.compile("SIG[A-Z]+ handler");
 
@@ -38,23 +34,30 @@ final class StartReporter {
     private final boolean isReported;
     private final BiConsumer<Duration, Runnable> later;
     private final Supplier<@Nullable StartInputs> inputs;
+    private final ThisProcess process;
+    private final String givenName;
     /** Null if this start is not reported, or if its final outcome has been reported. */
     private @Nullable InstanceStart open;
     private CompletionStage<Void> sent = CompletableFuture.completedFuture(null);
-    private boolean hasStarted;
-    private boolean isCommand;
 
     /** @param inputs what may have made the start fail; gives null before the config source exists */
     StartReporter(Fleet fleet, ValidatedSettings settings, BiConsumer<Duration, Runnable> later,
             Supplier<@Nullable StartInputs> inputs) {
         this.fleet = fleet;
         this.isReported = settings.isStartRecorded();
-        this.later = later;
+        this.later = (delay, task) -> NodeEventLoop.unlessStopped(() -> later.accept(delay, task));
         this.inputs = inputs;
+        this.process = new ThisProcess(fleet.node(), this.later);
+        this.givenName = settings.givenNodeId().map(NodeId::value).orElse("");
+    }
+
+    ThisProcess process() {
+        return process;
     }
 
     /** @param revision of the values that the application reads first */
-    synchronized void begin(ApplicationBuild build, long revision) {
+    synchronized void begin(ApplicationBuild build, long revision, boolean isInitJob) {
+        process.begins(givenName, isInitJob);
         if (isReported) {
             open = new InstanceStart(new SecureRandom().nextLong(), build, fleet.node().status().nodeName(), revision,
                     fleet.node().clock().wallClockMillis(), 0, Outcome.OPEN);
@@ -62,19 +65,49 @@ final class StartReporter {
         }
     }
 
-    /** The observers of the start have run. */
-    synchronized void started() {
+    /** Called by the main thread, when the observers of the start have run. */
+    void started() {
+        // The second report lets the source know what it has lost if the process is killed.
+        process.observersHaveRun(this::judgeLater, process.isCommand() ? this::reportAgain : () -> {
+        });
+    }
+
+    private synchronized void reportAgain() {
         if (open != null) {
-            hasStarted = true;
-            isCommand = !Arc.container().beanManager().getBeans(QuarkusApplication.class, Any.Literal.INSTANCE).isEmpty();
-            later.accept(GOOD_AFTER, () -> report(Outcome.GOOD));
+            report(open.outcome());
         }
     }
 
-    /** Quarkus begins to stop the application. The outcome is reported now, because a slow stop may end with a kill. */
+    private synchronized void judgeLater() {
+        if (open != null) {
+            later.accept(fleet.node().limits().goodStart(), () -> {
+                // A check that fails to answer is no evidence.
+                var _ = CompletableFuture.completedFuture(process)
+                        .thenAcceptAsync(ThisProcess::checkHealth, fleet.node().workers())
+                        .whenComplete((checked, failure) -> judge());
+            });
+        }
+    }
+
+    /** A process that is not live has failed, but may still recover. */
+    private synchronized void judge() {
+        if (open != null && process.wasLive()) {
+            report(Outcome.GOOD);
+        } else if (open != null) {
+            InstanceStart failed = open.with(Outcome.FAILED);
+            report(Outcome.FAILED);
+            open = failed;
+            judgeLater();
+        }
+    }
+
+    /**
+     * Quarkus begins to stop the application. The outcome is reported now, because a slow stop may end with a kill. A signal is
+     * no failure, unless it comes because the process is not live.
+     */
     synchronized void applicationStops() {
         if (open != null) {
-            report(endsByItself() ? outcomeOfExit() : Outcome.STOPPED);
+            report(endsByItself() ? outcomeOfExit() : process.wasLive() ? Outcome.STOPPED : Outcome.FAILED);
         }
     }
 
@@ -85,12 +118,14 @@ final class StartReporter {
 
     /** A command is meant to end. If it has called {@code System.exit}, its exit code is not known. */
     private Outcome outcomeOfExit() {
-        if (!hasStarted) {
+        if (!process.hasRunObservers()) {
             return Outcome.FAILED;
-        } else if (!isCommand || ApplicationLifecycleManager.getExitCode() != 0) {
+        } else if (!process.isCommand() || ApplicationLifecycleManager.getExitCode() != 0) {
             return Outcome.EXITED;
+        } else if (ApplicationLifecycleManager.isVmShuttingDown()) {
+            return process.origin().isJob() ? Outcome.STOPPED : Outcome.EXITED;
         }
-        return ApplicationLifecycleManager.isVmShuttingDown() ? Outcome.STOPPED : Outcome.GOOD;
+        return QuarkusLifecycle.hasCommandSucceeded() ? Outcome.GOOD : Outcome.EXITED;
     }
 
     /**
@@ -113,8 +148,13 @@ final class StartReporter {
         InstanceStart start = open;
         if (start != null) {
             open = outcome.isFinal() ? null : start;
+            if (outcome.compareTo(start.outcome()) < 0) {
+                // It has failed before it was stopped.
+                return;
+            }
             boolean hasFailed = outcome == Outcome.FAILED || outcome == Outcome.EXITED;
-            InstanceStart report = start.with(outcome).withInputs(hasFailed ? inputs.get() : null);
+            InstanceStart report = start.with(outcome).withInputs(hasFailed ? inputs.get() : null)
+                    .withOrigin(process.origin());
             NodeEventLoop.unlessStopped(() -> sent = fleet.reportStart(report));
         }
     }

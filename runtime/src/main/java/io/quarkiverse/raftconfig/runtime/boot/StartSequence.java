@@ -66,7 +66,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
  * 3 configIsComplete     live values and log levels get each change
  * 4 analyzeApplication   finds out who reads which property, so that writes can be checked
  * 5 answerOtherNodes     other nodes can ask the application about new values
- * 6 startHasEnded        the observers of the start have run, so the start has succeeded
+ * 6 startHasEnded        the observers of the start have run. Quarkus then opens the ports
  *   applicationStops     the node is no longer ready, and hands its work over
  *   beansStop            if the start has failed, finds the stored values that the application can't use
  *   stop                 the last bean is gone, or a step has failed
@@ -175,7 +175,7 @@ public final class StartSequence {
         SourceParts parts = new SourceParts(schema, builderSettings, reads, state, source, attempt,
                 ArcBeans.classesOfExisting(),
                 new SecretLogFilter(new ReadableSecrets(node, state, first.revision())::find, attempt::isOpen));
-        reporter.begin(setup.build(), first.revision());
+        reporter.begin(setup.build(), first.revision(), setup.isInitJob());
         // Before any extension connects with a wrong password.
         UnreadableSecrets secrets = unreadableSecrets(parts, setup.profiles(), context::getValue, context::iterateNames);
         boolean canBeProbed = StartReadiness.canBeProbed(context);
@@ -281,9 +281,11 @@ public final class StartSequence {
         OutdatedValueFinder outdated = applicationParts().usage().outdatedValueFinder();
         var application = new LocalRestart.Application(build(), restartSupport(), settings.mapping().restart().drainTime(),
                 sourceParts().attempt().first().revision(), node::isCurrent,
-                () -> ArcBeans.areReady() && node.admit() == null,
-                () -> outdated.find(name -> true).keySet());
-        return new LocalRestart(node.node(), application, node.departure(), workers, this::exitsOnPurpose);
+                () -> node.admit() == null,
+                () -> outdated.find(name -> true).keySet(),
+                () -> outdated.changedSinceStart(sourceParts().attempt().usedNames()),
+                configParts().components()::unusablePlaces);
+        return new LocalRestart(node.node(), application, reporter.process(), node.departure(), workers, this::exitsOnPurpose);
     }
 
     private void exitsOnPurpose() {
@@ -318,9 +320,6 @@ public final class StartSequence {
         StateWithTrial first = sourceParts().attempt().first();
         sourceParts().attempt().succeeded(node::onFileThread);
         reporter.started();
-        if (restart != null) {
-            restart.applicationHasStarted();
-        }
         parts.usage().usageAnalyzer().startHasEnded(workers);
         parts.readers().onLateCopy(new CoalescingTask(parts.reports()::reportConstraints, workers)::request);
         if (state.values().areAll()) {

@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ import io.quarkiverse.raftconfig.fleet.restarts.ExitOrder;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Health;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
+import io.quarkiverse.raftconfig.fleet.restarts.InstanceDetails;
+import io.quarkiverse.raftconfig.fleet.trials.CheckedHealth;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 
 /** Answers roll calls for the application on this node, and ends the process when it is ordered to. Thread-safe. */
@@ -32,59 +35,67 @@ public final class LocalRestart {
     private final long process = new SecureRandom().nextLong() | 1;
     private final Node node;
     private final Application application;
+    private final ProcessLife life;
     private final Departure departure;
     private final Executor threads;
     private final Runnable beforeExit;
-    /** Null until the application has started. */
-    private volatile @Nullable Long startedAtMillis;
     private CompletableFuture<Void> checks = CompletableFuture.completedFuture(null);
     private volatile @Nullable Checks lastChecks;
 
     /**
      * @param startRevision of the values that it has read first
      * @param isCurrent whether the node is healthy, and has the current values
-     * @param isReady runs its own readiness checks; may block
+     * @param isAdmitted whether it may become ready with the values that it has
      * @param oldValues the names of which it keeps older values; may block
+     * @param changed the names that it uses, and that had other values at its start; may block
+     * @param failedBeans its live beans that could not be created with the stored values
      */
     public record Application(ApplicationBuild build, Support support, Duration drainTime, long startRevision,
-            BooleanSupplier isCurrent, Supplier<Boolean> isReady, Supplier<Set<String>> oldValues) {
+            BooleanSupplier isCurrent, BooleanSupplier isAdmitted, Supplier<Set<String>> oldValues,
+            Supplier<Stream<String>> changed, Supplier<List<String>> failedBeans) {
     }
 
     /** @param threads may block */
-    public LocalRestart(Node node, Application application, Departure departure, Executor threads, Runnable beforeExit) {
+    public LocalRestart(Node node, Application application, ProcessLife life, Departure departure, Executor threads,
+            Runnable beforeExit) {
         this.node = node;
         this.application = application;
+        this.life = life;
         this.departure = departure;
         this.threads = threads;
         this.beforeExit = beforeExit;
     }
 
-    public void applicationHasStarted() {
-        startedAtMillis = now();
-    }
-
     /** See {@link io.quarkiverse.raftconfig.fleet.checks.QueryableApplication#answer(FeedRequest.RollCall, long)}. */
     CompletionStage<List<Instance>> answer(FeedRequest.RollCall call, long timeoutMillis) {
-        if (node.isFollower() && !call.application().equals(application.build().application())) {
+        // A job is no instance. But a member must answer in any case, because the restart of another one depends on it.
+        if (node.isFollower() && (!call.application().equals(application.build().application()) || life.origin().isJob())) {
             return CompletableFuture.completedFuture(List.of());
         }
         call.orders().stream().filter(it -> it.process() == process).forEach(order -> obey(order, call));
-        Long startedAt = startedAtMillis;
         // An order is answered at once, because its sender only needs the stage.
-        if (startedAt == null || !call.orders().isEmpty()) {
-            return CompletableFuture.completedFuture(List.of(instance(Health.UNKNOWN, Set.of())));
+        if (life.uptimeMillis() < 0 || !call.orders().isEmpty()) {
+            return CompletableFuture.completedFuture(List.of(instance(Condition.UNKNOWN)));
         }
         return node.awaitRevision(call.revision(), timeoutMillis)
-                .thenApplyAsync(state -> application.oldValues().get(), threads)
-                .thenCombine(readiness(timeoutMillis - timeoutMillis / 5),
-                        (oldValues, isReady) -> new Condition(health(isReady, startedAt), oldValues))
+                .thenCombineAsync(checkedHealth(timeoutMillis - timeoutMillis / 5), (state, checked) -> condition(checked),
+                        threads)
                 .toCompletableFuture().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS)
                 // The stage is read last, so that it is never older than the health.
-                .handle((found, failure) -> List
-                        .of(failure == null ? instance(found.health, found.oldValues) : instance(Health.UNKNOWN, Set.of())));
+                .handle((found, failure) -> List.of(instance(failure == null ? found : Condition.UNKNOWN)));
     }
 
-    private record Condition(Health health, Set<String> oldValues) {
+    private record Condition(Health health, Set<String> oldValues, List<String> changed, List<String> downChecks,
+            List<String> failedBeans) {
+        static final Condition UNKNOWN = new Condition(Health.UNKNOWN, Set.of(), List.of(), List.of(), List.of());
+    }
+
+    private Condition condition(CheckedHealth checked) {
+        Set<String> oldValues = application.oldValues().get();
+        List<String> changed = application.changed().get().filter(it -> !oldValues.contains(it))
+                .limit(InstanceDetails.NAMES_MAX).toList();
+        return new Condition(health(checked.isReady()), oldValues, changed, checked.downChecks(),
+                application.failedBeans().get());
     }
 
     /**
@@ -93,41 +104,57 @@ public final class LocalRestart {
      *
      * @return fails if there is no recent result, because a load balancer may wait longer for slow checks
      */
-    private synchronized CompletableFuture<Boolean> readiness(long timeoutMillis) {
+    private synchronized CompletableFuture<CheckedHealth> checkedHealth(long timeoutMillis) {
         if (checks.isDone()) {
-            checks = CompletableFuture.completedFuture(application.isReady()).thenApplyAsync(Supplier::get, threads)
-                    .exceptionally(failure -> false).thenAccept(isReady -> lastChecks = new Checks(isReady, now()));
+            checks = CompletableFuture.completedFuture(life).thenApplyAsync(this::check, threads)
+                    .exceptionally(failure -> CheckedHealth.NOT_READY)
+                    .thenAccept(health -> lastChecks = new Checks(health, now()));
         }
         return checks.copy().completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS).thenApply(done -> {
             Checks last = lastChecks;
             if (last == null || now() - last.atMillis > node.limits().exitOrderMillis()) {
-                throw new IllegalStateException("the readiness checks have not answered yet");
+                throw new IllegalStateException("the health checks have not answered yet");
             }
-            return last.areUp;
+            return last.health;
         });
     }
 
-    private record Checks(boolean areUp, long atMillis) {
+    private CheckedHealth check(ProcessLife process) {
+        CheckedHealth own = process.checkHealth();
+        return own.isReady() && !application.isAdmitted().getAsBoolean() ? own.and(CheckedHealth.NOT_READY) : own;
     }
 
-    private Health health(boolean isReady, long startedAt) {
+    private record Checks(CheckedHealth health, long atMillis) {
+    }
+
+    private Health health(boolean isReady) {
         if (!application.isCurrent().getAsBoolean()) {
             return Health.UNKNOWN;
         } else if (!isReady) {
             return Health.NOT_READY;
         }
-        return now() - startedAt < application.drainTime().toMillis() ? Health.READY : Health.ESTABLISHED;
+        return life.uptimeMillis() < application.drainTime().toMillis() ? Health.READY : Health.ESTABLISHED;
     }
 
-    private Instance instance(Health health, Set<String> oldValues) {
+    private Instance instance(Condition condition) {
+        long probationMillis = Math.max(0, node.limits().goodStart().toMillis() - Math.max(0, life.uptimeMillis()));
+        var details = new InstanceDetails(life.origin(), probationMillis, application.drainTime().toMillis(),
+                condition.changed, condition.downChecks, condition.failedBeans);
         Departure.Position position = departure.position(now());
-        return new Instance(process, node.status().nodeName(), application.build(), !node.isFollower(), application.support(),
-                health, application.startRevision(), List.copyOf(oldValues), position.stage(), position.claim());
+        return new Instance(process, node.status().nodeName(), application.build(), !node.isFollower(), support(),
+                condition.health, application.startRevision(), List.copyOf(condition.oldValues), position.stage(),
+                position.claim(), details);
+    }
+
+    /** A job may have inherited the setting, but its work would be lost. */
+    private Support support() {
+        return application.support() == Support.SUPERVISED && life.origin().isJob() ? Support.UNSUPERVISED
+                : application.support();
     }
 
     private void obey(ExitOrder order, FeedRequest.RollCall call) {
         boolean hadLeft = departure.hasLeftLoadBalancer(now());
-        if (application.support() != Support.SUPERVISED || !departure.obey(now(), order)) {
+        if (support() != Support.SUPERVISED || !departure.obey(now(), order)) {
             return;
         }
         String name = node.status().nodeName();

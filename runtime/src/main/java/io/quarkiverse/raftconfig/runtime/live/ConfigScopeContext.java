@@ -348,6 +348,10 @@ public final class ConfigScopeContext implements InjectableContext {
         return slots.values().stream().flatMap(it -> Stream.ofNullable(it.rejection(state)));
     }
 
+    Stream<RejectedValues> withoutInstance(StateWithTrial state) {
+        return slots.values().stream().filter(it -> it.used() == null).flatMap(it -> Stream.ofNullable(it.rejection(state)));
+    }
+
     /** The bean that this thread creates now; null if there is none. */
     public @Nullable InjectableBean<?> beanInCreation() {
         BeanCreation creation = creation();

@@ -255,6 +255,11 @@ public class ReloadScheduler implements LiveComponent {
     }
 
     @Override
+    public Stream<String> unusablePlaces() {
+        return context.withoutInstance(environment().state().get()).map(RejectedValues::place);
+    }
+
+    @Override
     public boolean needsThisThread() {
         return context.creation() != null;
     }

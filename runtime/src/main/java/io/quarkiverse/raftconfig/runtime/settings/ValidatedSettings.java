@@ -86,9 +86,13 @@ public record ValidatedSettings(LaunchMode launchMode, @Nullable NodeId nodeId, 
 
     /** {@code node-id}, or else the name of the host or pod, or else a new random name. */
     public NodeId nodeIdOrDefault() {
-        return nodeId != null ? nodeId
-                : Optional.ofNullable(System.getenv("HOSTNAME")).filter(NodeId::isValid).map(NodeId::new)
-                        .orElseGet(() -> new NodeId("node-" + Integer.toHexString(new SecureRandom().nextInt())));
+        return givenNodeId().orElseGet(() -> new NodeId("node-" + Integer.toHexString(new SecureRandom().nextInt())));
+    }
+
+    /** Empty if the node gets a new name at each start. */
+    public Optional<NodeId> givenNodeId() {
+        return Optional.ofNullable(nodeId)
+                .or(() -> Optional.ofNullable(System.getenv("HOSTNAME")).filter(NodeId::isValid).map(NodeId::new));
     }
 
     public int peerPort() {

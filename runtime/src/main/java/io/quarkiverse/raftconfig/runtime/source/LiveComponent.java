@@ -34,4 +34,9 @@ public interface LiveComponent {
 
     /** The places that keep earlier values, because they can't use the present ones. */
     Stream<RejectedValues> rejections();
+
+    /** The places among the {@link #rejections} that have no earlier values to keep, so that each call of them fails. */
+    default Stream<String> unusablePlaces() {
+        return Stream.empty();
+    }
 }

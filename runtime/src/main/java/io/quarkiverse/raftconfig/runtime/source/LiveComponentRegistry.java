@@ -111,6 +111,11 @@ public final class LiveComponentRegistry implements ConfigClient.LiveApplication
         return components.stream().anyMatch(it -> it.asksFor(name));
     }
 
+    /** See {@link LiveComponent#unusablePlaces}. */
+    public List<String> unusablePlaces() {
+        return components.stream().flatMap(LiveComponent::unusablePlaces).toList();
+    }
+
     public List<RejectedValues> rejections() {
         return components.stream().flatMap(it -> it.rejections().sorted(Comparator.comparing(RejectedValues::description)))
                 .toList();

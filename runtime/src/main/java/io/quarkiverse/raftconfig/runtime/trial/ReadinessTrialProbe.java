@@ -11,11 +11,13 @@ import jakarta.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.cluster.TimeLimits;
+import io.quarkiverse.raftconfig.fleet.trials.CheckedHealth;
 import io.quarkiverse.raftconfig.fleet.trials.TrialHealthProbe;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ManagedContext;
 import io.smallrye.health.SmallRyeHealth;
 import io.smallrye.health.SmallRyeHealthReporter;
+import io.smallrye.mutiny.Uni;
 
 /** Runs the application's checks for readiness, liveness and the health group {@code trial} during a trial. */
 @Singleton
@@ -56,11 +58,15 @@ public class ReadinessTrialProbe implements TrialHealthProbe {
     }
 
     @Override
-    public boolean isReady() {
+    public CheckedHealth checkHealth() {
         ManagedContext context = Arc.container().requestContext();
         context.activate();
         try {
-            return down(reporter.getReadinessAsync().await().atMost(readinessTimeout)).findAny().isEmpty();
+            // As in Kubernetes, the other checks count only after those of the startup.
+            if (!down(reporter.getStartupAsync()).isEmpty()) {
+                return CheckedHealth.NOT_READY;
+            }
+            return new CheckedHealth(down(reporter.getReadinessAsync()).isEmpty(), down(reporter.getLivenessAsync()));
         } finally {
             context.terminate();
         }
@@ -79,6 +85,10 @@ public class ReadinessTrialProbe implements TrialHealthProbe {
 
     private static Stream<JsonObject> checks(SmallRyeHealth health) {
         return health.getPayload().getJsonArray("checks").stream().map(JsonObject.class::cast);
+    }
+
+    private List<String> down(Uni<SmallRyeHealth> health) {
+        return down(health.await().atMost(readinessTimeout)).toList();
     }
 
     /** Without the check of this extension: a member that catches up can try values. */

@@ -137,6 +137,17 @@ public final class OutdatedValueFinder {
         return found;
     }
 
+    /**
+     * The properties whose values are not those of the start, also live ones, without profiles. May block.
+     *
+     * @param stored the wanted names, with profiles
+     */
+    public Stream<String> changedSinceStart(Predicate<String> stored) {
+        HypotheticalState now = after(List.of());
+        return now.differences(Stream.of(atStart)).stream().filter(stored).map(it -> ParsedName.of(it).withoutProfile())
+                .distinct().filter(name -> differs(name, atStart, false, now));
+    }
+
     /** The stored properties that the application would see after {@code changes}. */
     public HypotheticalState after(List<Change> changes) {
         return state.get().committed().after(changes);

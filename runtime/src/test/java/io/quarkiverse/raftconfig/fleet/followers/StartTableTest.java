@@ -20,6 +20,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.FailedStarts;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart.Outcome;
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
 
 /** Which starts count as failed, and what ends that. */
 class StartTableTest {
@@ -55,6 +56,38 @@ class StartTableTest {
         // until a later one starts well, of any build
         add(new ApplicationBuild("orders", "2", ORDERS.profiles()), 20, GOOD);
         assertThat(table.failures(0, true)).isEmpty();
+    }
+
+    @Test
+    void theGoodStartOfAJobEndsOnlyTheFailuresOfJobs() {
+        InstanceStart good = add(ORDERS, 19, GOOD);
+        addOf(new ProcessOrigin(1, 1, true), EXITED);
+        InstanceStart ofReplica = addOf(new ProcessOrigin(2, 1, false), FAILED);
+
+        addOf(new ProcessOrigin(1, 1, true), GOOD);
+
+        assertThat(table.failures(0, true)).containsExactly(new FailedStarts(good, List.of(ofReplica)));
+    }
+
+    @Test
+    void aReplicaThatFailsBeforeItWaitsForTheExitStaysAReplica() {
+        // given a failure that a restart has found to be that of a replica
+        ProcessOrigin early = new ProcessOrigin(1, 1, true);
+        table.add(0, addOf(early, EXITED).asOfReplica());
+
+        // when its supervisor tries more often than the table has room
+        for (int i = 0; i <= StartTable.STARTS_MAX; i++) {
+            addOf(early, EXITED);
+        }
+
+        // then
+        assertThat(table.failures(0, true).get(0).failures()).noneMatch(InstanceStart::isOfJob);
+    }
+
+    private InstanceStart addOf(ProcessOrigin origin, Outcome outcome) {
+        InstanceStart start = new InstanceStart(++lastId, ORDERS, "node", 20, lastId, 1, outcome).withOrigin(origin);
+        table.add(0, start);
+        return start;
     }
 
     @Test

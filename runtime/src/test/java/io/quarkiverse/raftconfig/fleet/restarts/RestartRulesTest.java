@@ -1,20 +1,28 @@
 package io.quarkiverse.raftconfig.fleet.restarts;
 
+import static io.quarkiverse.raftconfig.fleet.restarts.SimulatedStore.SIGN;
+import static io.quarkiverse.raftconfig.fleet.restarts.SimulatedStore.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart.Outcome;
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
 import io.quarkiverse.raftconfig.fleet.restarts.Departure.Stage;
 import io.quarkiverse.raftconfig.fleet.restarts.ExitOrder.Kind;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Health;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
+import io.quarkiverse.raftconfig.fleet.restarts.RestartStep.Failure;
 import io.quarkiverse.raftconfig.fleet.restarts.RestartStep.State;
 
 /** The rules of docs/design/restarts.md, one step at a time. */
@@ -22,13 +30,19 @@ class RestartRulesTest {
 
     private static final ApplicationBuild BUILD = new ApplicationBuild("kiosk", "s", List.of("prod"));
     private static final long DEADLINE = 60_000;
+    private static final long DRAIN = 9_000;
 
     private final List<Instance> instances = new ArrayList<>();
-    private RestartProgress progress = RestartProgress.begin(4, 0);
+    private final SimulatedStore store = new SimulatedStore();
+    private RestartProgress progress = RestartProgress.begin(store.cluster(), 4, 0);
     private List<String> voters = List.of();
     private boolean acceptsDowntime;
-    private @Nullable InstanceStart failedStart;
     private long now;
+
+    @BeforeEach
+    void revisionFourNeedsARestart() {
+        List.of("1", "2", "3", "4").forEach(it -> store.write(ZONE, it));
+    }
 
     @Test
     void theFirstStepOnlyShowsTheInstancesAndTheMemberOfTheCallerGoesLast() {
@@ -120,7 +134,7 @@ class RestartRulesTest {
 
         now += DEADLINE + 1;
 
-        assertThat(step()).returns(State.TIMED_OUT, RestartStep::state).returns(false, RestartStep::isFirstFailure);
+        assertThat(step()).returns(State.TIMED_OUT, RestartStep::state).returns(null, RestartStep::failure);
     }
 
     @Test
@@ -128,20 +142,214 @@ class RestartRulesTest {
         instances.add(instance("a", false, Support.SUPERVISED, Health.NOT_READY, 4, Stage.STAYING));
 
         assertThat(step()).returns(State.RUNNING, RestartStep::state).extracting(RestartStep::detail).asString()
-                .contains("not ready: a");
+                .contains("not healthy: a");
     }
 
     @Test
-    void onlyAReportedFailureOfTheSameBuildIsEvidenceAgainstTheValues() {
+    void theSecondInstanceDrainsWhileTheFirstIsTriedAndExitsAfterItsGoodStart() {
+        // given a first instance that is back
+        followers("abc");
+        exit("c");
+        successor(30_000, List.of(), List.of());
+        assertThat(step()).returns(true, RestartStep::isWaiting).extracting(RestartStep::returned).asInstanceOf(LIST)
+                .hasSize(1);
+
+        // when the rest of its time is as short as a drain, then the second one begins
+        successor(DRAIN, List.of(), List.of());
+        assertThat(step().orders()).containsExactly(new ExitOrder('b', 0, Kind.CLAIM));
+        change("b", Health.ESTABLISHED, 3, Stage.DRAINED);
+        step();
+        assertThat(step().orders()).isEmpty();
+
+        // and it exits only after that time
+        successor(0, List.of(), List.of());
+        assertThat(step().orders()).containsExactly(new ExitOrder('b', 0, Kind.EXIT));
+    }
+
+    @Test
+    void theSecondInstanceReturnsIfTheFirstVanishesWithoutAReport() {
+        followers("abc");
+        exit("c");
+        successor(DRAIN, List.of(), List.of());
+        change("b", Health.ESTABLISHED, 3, Stage.DRAINED);
+        step();
+
+        instances.removeIf(it -> it.node().equals("x"));
+
+        assertThat(step().orders()).containsExactly(new ExitOrder('b', 0, Kind.STAY));
+    }
+
+    @Test
+    void theOnlyOtherInstanceServesUntilTheFirstHasHadAGoodStart() {
+        followers("ac");
+        exit("c");
+
+        successor(1, List.of(), List.of());
+
+        assertThat(step().orders()).isEmpty();
+    }
+
+    @Test
+    void aSingleInstanceIsDoneOnlyAfterAGoodStartAlsoWithAShortDeadline() {
+        acceptsDowntime = true;
+        followers("c");
+        exit("c");
+        successor(30_000, List.of(), List.of());
+        step();
+
+        now += DEADLINE + 1;
+        assertThat(step().state()).isEqualTo(State.RUNNING);
+        successor(0, List.of(), List.of());
+
+        assertThat(step().state()).isEqualTo(State.DONE);
+    }
+
+    @Test
+    void anInstanceThatHasReadTheValueAfterItsStartProvesNothing() {
+        followers("abcdefghijkl");
+        instances.add(instance("x", false, Support.SUPERVISED, Health.ESTABLISHED, 3, Stage.STAYING, List.of()));
+        step();
+
+        assertThat(step().orders()).hasSize(1);
+    }
+
+    @Test
+    void aLivenessCheckThatIsStillDownAfterTheTimeIsAFailure() {
+        followers("abc");
+        exit("c");
+        successor(1, List.of("conveyor"), List.of());
+        assertThat(step()).returns(State.RUNNING, RestartStep::state).returns(List.of(), RestartStep::returned);
+
+        successor(0, List.of("conveyor"), List.of());
+
+        assertThat(step()).returns(new Failure(null, "x", true), RestartStep::failure).extracting(RestartStep::detail)
+                .asString().contains("liveness check conveyor");
+    }
+
+    @Test
+    void aLiveBeanCountsUnlessNoInstanceCouldCreateItBefore() {
+        followers("abc");
+        instances.replaceAll(it -> it.with(details(it.process(), 1, 0, List.of(), List.of("Unused"))));
+        exit("c");
+        successor(0, List.of(), List.of("Unused"));
+        RestartProgress before = progress;
+        assertThat(step().orders()).hasSize(1);
+
+        progress = before;
+        successor(0, List.of(), List.of("Printer", "Unused"));
+
+        assertThat(step().detail()).endsWith("but it can't create Printer.");
+    }
+
+    @Test
+    void anotherReleaseStopsTheRestart() {
         followers("abc");
         exit("c");
 
-        assertThat(stepAfter(BUILD, InstanceStart.Outcome.FAILED).isFirstFailure()).isTrue();
-        assertThat(stepAfter(BUILD, InstanceStart.Outcome.LOST).isFirstFailure()).isFalse();
-        assertThat(stepAfter(new ApplicationBuild("kiosk", "next", List.of("prod")), InstanceStart.Outcome.FAILED))
-                .returns(State.FAILED, RestartStep::state).returns(false, RestartStep::isFirstFailure);
-        change("a", Health.READY, 4, Stage.STAYING);
-        assertThat(stepAfter(BUILD, InstanceStart.Outcome.FAILED).isFirstFailure()).isFalse();
+        instances.add(instance("x", false, Support.SUPERVISED, Health.READY, 4, Stage.STAYING)
+                .with(details('c', 2, 30_000, List.of(), List.of())));
+
+        assertThat(step()).returns(State.INCOMPLETE, RestartStep::state).extracting(RestartStep::detail).asString()
+                .startsWith("c has come back as another release");
+    }
+
+    @Test
+    void theFailureOfTheSuccessorIsEvidenceEvenIfItLooksLikeAJob() {
+        followers("abc");
+        exit("c");
+
+        fails(4, new ProcessOrigin('c', 1, true), Outcome.EXITED);
+
+        assertThat(blamesWrite()).isTrue();
+    }
+
+    @Test
+    void otherFailuresStopTheRestartButAreNoEvidence() {
+        followers("abc");
+        exit("c");
+
+        fails(4, new ProcessOrigin('z', 1, false), Outcome.FAILED);
+        assertThat(blamesWrite()).as("of another instance").isFalse();
+        fails(4, new ProcessOrigin('c', 2, false), Outcome.FAILED);
+        assertThat(blamesWrite()).as("of another release").isFalse();
+        fails(4, new ProcessOrigin('c', 1, false), Outcome.LOST);
+        assertThat(blamesWrite()).as("of a killed process").isFalse();
+    }
+
+    @Test
+    void aJobThatFailsDoesNotStopTheRestart() {
+        followers("abc");
+        exit("c");
+
+        fails(4, new ProcessOrigin('z', 1, true), Outcome.EXITED);
+
+        assertThat(step().state()).isEqualTo(State.RUNNING);
+    }
+
+    @Test
+    void aFailureBeforeTheWriteIsAnotherCause() {
+        fails(3, new ProcessOrigin('z', 1, false), Outcome.FAILED);
+        followers("abc");
+        exit("c");
+
+        fails(4, new ProcessOrigin('c', 1, false), Outcome.FAILED);
+
+        assertThat(blamesWrite()).isFalse();
+    }
+
+    @Test
+    void aLiveValueWithWhichNoInstanceHasStartedIsAnotherCause() {
+        followers("abc");
+        instances.replaceAll(it -> it
+                .with(new InstanceDetails(Objects.requireNonNull(it.origin()), 0, DRAIN, List.of(SIGN), List.of(), List.of())));
+        exit("c");
+
+        fails(4, new ProcessOrigin('c', 1, false), Outcome.FAILED);
+
+        assertThat(blamesWrite()).isFalse();
+    }
+
+    @Test
+    void afterAnUnrelatedWriteNoHealthyInstanceGetsTheValueOfAFailedStart() {
+        // given
+        followers("ab");
+        fails(4, new ProcessOrigin('c', 1, false), Outcome.FAILED);
+        store.write(SIGN, "unrelated");
+        progress = RestartProgress.begin(store.cluster(), 5, now);
+
+        // when, then it waits for the failed instance to try again, and ends if that does not happen
+        step();
+        assertThat(step()).returns(true, RestartStep::isWaiting).returns(List.of(), RestartStep::orders);
+        now += DEADLINE + 1;
+        assertThat(blamesWrite()).isFalse();
+
+        // but another value may be tried
+        store.write(ZONE, "repaired");
+        progress = RestartProgress.begin(store.cluster(), 6, now);
+        step();
+        assertThat(step().orders()).hasSize(1);
+    }
+
+    @Test
+    void instancesOfAnEarlierVersionWaitForTheReportOfAGoodStart() {
+        followers("abc");
+        instances.replaceAll(it -> it.with(null));
+        instances.set(2, instance("c", false, Support.SUPERVISED, Health.ESTABLISHED, 4, Stage.STAYING).with(null));
+        step();
+        assertThat(step().orders()).isEmpty();
+
+        store.report(new InstanceStart(1, BUILD, "c", 4, now, 0, Outcome.GOOD));
+
+        assertThat(step().orders()).containsExactly(new ExitOrder('b', 0, Kind.CLAIM));
+    }
+
+    @Test
+    void membersAreRestartedByHandWhileOneCannotMakeTheSteps() {
+        members("a", "b", "c");
+        instances.set(0, instances.get(0).with(null));
+
+        assertThat(step()).returns(State.INCOMPLETE, RestartStep::state).extracting(RestartStep::detail).asString()
+                .contains("Finish its update");
     }
 
     @Test
@@ -156,10 +364,28 @@ class RestartRulesTest {
     }
 
     @Test
-    void aProcessThatHasStartedWithTheRevisionStaysAfterALaterWrite() {
-        instances.add(new Instance(1, "a", BUILD, false, Support.SUPERVISED, Health.READY, 4, List.of("x"), Stage.STAYING, 0));
+    void aWriteDuringTheRestartEndsItAndNamesTheInstancesThatDiffer() {
+        followers("abc");
+        exit("c");
+        successor(0, List.of(), List.of());
+        step();
 
-        assertThat(step().state()).isEqualTo(State.DONE);
+        // The earlier value is back.
+        store.write(ZONE, "3");
+        instances.replaceAll(it -> instance(it.node(), false, it.support(), it.health(), it.startRevision(), it.stage(),
+                it.needsRestart() ? List.of() : List.of(ZONE)));
+
+        assertThat(step()).returns(State.INCOMPLETE, RestartStep::state).extracting(RestartStep::detail).asString()
+                .contains("has changed kiosk.zone", "differ from the stored values: x.");
+    }
+
+    @Test
+    void anInstanceThatHasStartedBeforeARestoreIsRestarted() {
+        Stream.of("a", "b").forEach(it -> instances
+                .add(instance(it, false, Support.SUPERVISED, Health.ESTABLISHED, 22, Stage.STAYING, List.of(ZONE))));
+        step();
+
+        assertThat(step().orders()).containsExactly(new ExitOrder('b', 0, Kind.CLAIM));
     }
 
     @Test
@@ -181,32 +407,58 @@ class RestartRulesTest {
     }
 
     private static Instance instance(String node, boolean isMember, Support support, Health health, long start, Stage stage) {
-        return new Instance(node.charAt(0), node, BUILD, isMember, support, health, start,
-                start < 4 ? List.of("kiosk.zone") : List.of(), stage, 0);
+        return instance(node, isMember, support, health, start, stage, start < 4 ? List.of(ZONE) : List.of());
+    }
+
+    /** It has lasted the time of a good start. */
+    private static Instance instance(String node, boolean isMember, Support support, Health health, long start, Stage stage,
+            List<String> oldValues) {
+        return new Instance(node.charAt(0), node, BUILD, isMember, support, health, start, oldValues, stage, 0,
+                details(node.charAt(0), 1, 0, List.of(), List.of()));
+    }
+
+    private static InstanceDetails details(long slot, long release, long probation, List<String> checks, List<String> beans) {
+        return new InstanceDetails(new ProcessOrigin(slot, release, false), probation, DRAIN, List.of(), checks, beans);
+    }
+
+    /** The process x runs in place of c. */
+    private void successor(long probationMillis, List<String> downChecks, List<String> failedBeans) {
+        instances.removeIf(it -> it.node().equals("x"));
+        instances.add(instance("x", false, Support.SUPERVISED, Health.ESTABLISHED, 4, Stage.STAYING)
+                .with(details('c', 1, probationMillis, downChecks, failedBeans)));
     }
 
     private void change(String node, Health health, long start, Stage stage) {
         instances.replaceAll(
-                it -> it.node().equals(node) ? instance(node, it.isMember(), it.support(), health, start, stage) : it);
+                it -> it.node().equals(node)
+                        ? instance(node, it.isMember(), it.support(), health, start, stage).with(it.details())
+                        : it);
     }
 
     private void exit(String node) {
         step();
-        change(node, Health.ESTABLISHED, 3, Stage.EXITING);
+        change(node, Health.ESTABLISHED, 3, Stage.DRAINED);
+        step();
+        change(node, Health.NOT_READY, 3, Stage.EXITING);
         step();
         instances.removeIf(it -> it.node().equals(node));
     }
 
-    private RestartStep stepAfter(ApplicationBuild build, InstanceStart.Outcome outcome) {
-        failedStart = new InstanceStart(1, build, "x", 4, now, 0, outcome);
-        return step();
+    private void fails(long revision, ProcessOrigin origin, Outcome outcome) {
+        now++;
+        store.report(new InstanceStart(now, BUILD, "x", revision, now, 0, outcome).withOrigin(origin));
+    }
+
+    private boolean blamesWrite() {
+        RestartStep step = step();
+        assertThat(step.state()).isEqualTo(State.FAILED);
+        return Objects.requireNonNull(step.failure()).blamesWrite();
     }
 
     private RestartStep step() {
         var members = new RestartGroup.Members("c", new TreeSet<>(voters), new TreeSet<>(voters), true);
-        RestartStep step = RestartRules.step(new RestartGroup("kiosk", 4, members, List.copyOf(instances)), failedStart,
-                progress,
-                new RestartRules.Terms(acceptsDowntime, DEADLINE), now);
+        RestartStep step = RestartRules.step(new RestartGroup("kiosk", progress.revision(), members, List.copyOf(instances)),
+                store, progress, new RestartRules.Terms(acceptsDowntime, DEADLINE, 30_000), now);
         progress = step.progress();
         return step;
     }

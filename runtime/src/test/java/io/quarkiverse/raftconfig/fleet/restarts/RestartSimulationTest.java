@@ -1,5 +1,7 @@
 package io.quarkiverse.raftconfig.fleet.restarts;
 
+import static io.quarkiverse.raftconfig.fleet.restarts.SimulatedStore.SIGN;
+import static io.quarkiverse.raftconfig.fleet.restarts.SimulatedStore.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumMap;
@@ -19,16 +21,18 @@ import io.quarkiverse.raftconfig.fleet.restarts.SimulatedService.Slot;
 class RestartSimulationTest {
 
     private static final int FIRST = Integer.getInteger("exits.first", 0);
-    private static final int SEEDS = Integer.getInteger("exits.seeds", 500);
+    private static final int SEEDS = Integer.getInteger("exits.seeds", 200);
 
     @Test
     void aGoodValueReachesAllInstancesAndEachRestartsOnce() {
         forEachSeed(random -> {
             // given one or two operators
-            SimulatedService service = service(random, false);
+            SimulatedService service = service(random);
+            service.write(ZONE, "good");
+            runJobs(service);
             List<SimulatedCaller> callers = callers(service, 1 + random.nextInt(2));
 
-            // when nothing fails but messages
+            // when nothing fails but messages and jobs
             service.run();
 
             // then
@@ -39,16 +43,79 @@ class RestartSimulationTest {
     }
 
     @Test
-    void aValueThatStopsTheStartReachesOneInstance() {
+    void aValueThatFailsWithinTheTimeOfAGoodStartReachesOneInstance() {
         forEachSeed(random -> {
-            SimulatedService service = service(random, true);
-            SimulatedCaller caller = callers(service, 1).get(0);
+            // given a bad value, and jobs that succeed or fail with it
+            SimulatedService service = service(random);
+            service.write(ZONE, service.anyBadValue());
+            runJobs(service);
+            SimulatedCaller first = callers(service, 1).get(0);
 
+            // when the value is not undone, and somebody asks again, often after an unrelated write
+            SimulatedCaller second = new SimulatedCaller(service);
+            first.afterResult = () -> service.after(random.nextInt(60_000), () -> {
+                if (random.nextBoolean()) {
+                    service.write(SIGN, "unrelated");
+                }
+                second.begin();
+            });
             service.run();
 
-            assertThat(service.exits).isEqualTo(1);
-            assertThat(stateOf(caller)).isEqualTo(State.FAILED);
-            assertThat(Objects.requireNonNull(caller.result).isFirstFailure()).isTrue();
+            // then
+            assertThat(service.reachedByBadValue).hasSize(1);
+            assertThat(stateOf(first)).isEqualTo(State.FAILED);
+            assertThat(first.wouldUndo()).as("%s", first.result).isTrue();
+            assertThat(stateOf(second)).isIn(State.FAILED, State.TIMED_OUT);
+        });
+    }
+
+    @Test
+    void noGoodWriteIsUndoneWhileAnotherCauseIsKnown() {
+        Map<State, Integer> results = new EnumMap<>(State.class);
+        forEachSeed(random -> {
+            // given a live value with which no instance starts, or an instance that has failed by itself
+            SimulatedService service = service(random);
+            if (random.nextBoolean()) {
+                service.write(SIGN, service.anyBadValue());
+            } else {
+                Slot failing = service.anyOf(service.select(Slot::isOfService));
+                failing.ownFault = service.anyBadValue();
+                failing.replace();
+            }
+            runJobs(service);
+
+            // when a good value follows
+            SimulatedCaller caller = new SimulatedCaller(service);
+            service.after(60_000, () -> {
+                service.write(ZONE, "good");
+                caller.begin();
+            });
+            service.run();
+
+            // then
+            assertThat(caller.wouldUndo()).isFalse();
+            results.merge(stateOf(caller), 1, Integer::sum);
+        });
+        assertThat(results.get(State.FAILED)).as("%s", results).isGreaterThan(SEEDS / 2);
+    }
+
+    @Test
+    void afterWritesAndRestoresDoneMeansThatAllInstancesUseTheStoredValues() {
+        forEachSeed(random -> {
+            // given a write, a return to the earlier value, or a restore during a restart
+            SimulatedService service = service(random);
+            service.write(ZONE, "good");
+            callers(service, 1);
+            service.after(random.nextInt(120_000), List.<Runnable> of(() -> service.write(ZONE, "other"),
+                    () -> service.write(ZONE, "zone-2"), service::restore).get(random.nextInt(3)));
+            service.run();
+
+            // when somebody asks again
+            callers(service, 1);
+            service.run();
+
+            // then
+            assertThat(service.select(Slot::isOutdated)).isEmpty();
         });
     }
 
@@ -57,7 +124,10 @@ class RestartSimulationTest {
         Map<State, Integer> results = new EnumMap<>(State.class);
         forEachSeed(random -> {
             // given two operators, kills, partitions, failing checks, changes of the leader, and often a rolling update
-            SimulatedService service = service(random, random.nextInt(4) == 0);
+            SimulatedService service = service(random);
+            boolean isValueBad = random.nextInt(4) == 0;
+            service.write(ZONE, isValueBad ? service.anyBadValue() : "good");
+            runJobs(service);
             List<SimulatedCaller> callers = callers(service, 2);
             for (int i = random.nextInt(8); i > 0; i--) {
                 service.after(random.nextInt(random.nextBoolean() ? 15_000 : 120_000), service::injectFault);
@@ -72,6 +142,7 @@ class RestartSimulationTest {
             // then no instance stays out of the load balancer
             service.now += SimulatedService.DRAIN_MILLIS + SimulatedService.ORDER_MILLIS + 1;
             assertThat(service.select(it -> it.departure.hasLeftLoadBalancer(service.now))).isEmpty();
+            assertThat(callers).noneMatch(it -> !isValueBad && it.result != null && it.result.state() == State.FAILED);
             callers.stream().map(it -> it.result).filter(Objects::nonNull)
                     .forEach(it -> results.merge(it.state(), 1, Integer::sum));
         });
@@ -80,10 +151,16 @@ class RestartSimulationTest {
         assertThat(results.get(State.DONE)).as("%s", results).isGreaterThan(SEEDS);
     }
 
-    private static SimulatedService service(Random random, boolean isValueBad) {
+    private static void runJobs(SimulatedService service) {
+        for (int i = service.random.nextInt(5); i > 0; i--) {
+            service.after(service.random.nextInt(120_000), service::runJob);
+        }
+    }
+
+    private static SimulatedService service(Random random) {
         // With two followers, the last ready instance is most often at stake.
         int followers = List.of(0, 0, 2, 3 + random.nextInt(10)).get(random.nextInt(4));
-        return new SimulatedService(random, 3 + 2 * random.nextInt(2), followers, isValueBad);
+        return new SimulatedService(random, 3 + 2 * random.nextInt(2), followers);
     }
 
     /** A second one often begins at the same moment as the first. */

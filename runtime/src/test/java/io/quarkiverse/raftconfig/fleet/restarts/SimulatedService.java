@@ -1,23 +1,30 @@
 package io.quarkiverse.raftconfig.fleet.restarts;
 
+import static io.quarkiverse.raftconfig.fleet.restarts.SimulatedStore.SIGN;
+import static io.quarkiverse.raftconfig.fleet.restarts.SimulatedStore.ZONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
+import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart.Outcome;
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
 import io.quarkiverse.raftconfig.fleet.restarts.ExitOrder.Kind;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Health;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
@@ -29,21 +36,26 @@ import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
 final class SimulatedService {
 
     static final String NAME = "kiosk";
-    static final long OLD = 3;
-    static final long NEW = 4;
+    /** Each of these values breaks a process that starts with it, in another way. */
+    static final List<String> BAD_VALUES = List.of("stops-start", "throws-in-run", "exits-late", "fails-liveness",
+            "fails-bean");
+    static final long GOOD_START_MILLIS = 30_000;
     static final long DRAIN_MILLIS = 5_000;
     static final long ORDER_MILLIS = 15_000;
     private static final long ROLL_CALL_MILLIS = 4_000;
+    /** After this time, no failed process is started again, so that a run ends. */
+    private static final long SUPERVISED_MILLIS = 400_000;
 
     private static final ApplicationBuild STORE = new ApplicationBuild("store", "s", List.of("store"));
 
     final Random random;
     final List<Slot> slots = new ArrayList<>();
-    final boolean isValueBad;
+    final SimulatedStore store = new SimulatedStore();
+    /** The slots in which a process has started with a bad value. */
+    final Set<Long> reachedByBadValue = new TreeSet<>();
     long now;
     int exits;
-    @Nullable
-    InstanceStart failedStart;
+    long writtenAt = -1;
     private final PriorityQueue<Event> events = new PriorityQueue<>(
             Comparator.comparingLong(Event::at).thenComparingLong(Event::number));
     private long lastNumber;
@@ -59,9 +71,14 @@ final class SimulatedService {
         ApplicationBuild build;
         String name;
         long process;
-        long startRevision = OLD;
+        final long number = ++lastNumber;
+        long startRevision = store.revision();
+        Map<String, String> values = store.values();
+        /** A bad value in its deployment, or null. */
+        @Nullable
+        String ownFault;
         /** Later than now while the process starts, or while there is none. */
-        long startedAt = -DRAIN_MILLIS;
+        long startedAt = -GOOD_START_MILLIS;
         long cutOffUntil;
         /** Until then, a readiness check of the application is down. */
         long failingUntil;
@@ -87,7 +104,7 @@ final class SimulatedService {
         }
 
         boolean isOutdated() {
-            return isOfService() && startRevision < NEW;
+            return isOfService() && SimulatedStore.differences(values, store.values()).contains(ZONE);
         }
 
         boolean stays() {
@@ -105,34 +122,106 @@ final class SimulatedService {
             return now - startedAt < DRAIN_MILLIS ? Health.READY : Health.ESTABLISHED;
         }
 
+        /** Empty if the process has no bad value. */
+        String fault() {
+            return !isOfService() ? ""
+                    : Stream.of(ownFault, values.get(ZONE), values.get(SIGN))
+                            .filter(it -> it != null && BAD_VALUES.contains(it))
+                            .findFirst().orElse("");
+        }
+
+        ProcessOrigin origin() {
+            return new ProcessOrigin(number, build.schema().hashCode(), false);
+        }
+
         Instance answer() {
             Departure.Position position = departure.position(now);
-            return new Instance(process, name, build, isMember, Support.SUPERVISED,
-                    health(), startRevision,
-                    isOutdated() ? List.of("kiosk.zone") : List.of(), position.stage(), position.claim());
+            var details = new InstanceDetails(origin(), Math.max(0, startedAt + GOOD_START_MILLIS - now), DRAIN_MILLIS,
+                    SimulatedStore.differences(values, store.values()).stream().filter(SIGN::equals).toList(),
+                    fault().equals("fails-liveness") ? List.of("conveyor") : List.of(),
+                    fault().equals("fails-bean") ? List.of("Printer") : List.of());
+            return new Instance(process, name, build, isMember, Support.SUPERVISED, health(), startRevision,
+                    isOutdated() ? List.of(ZONE) : List.of(), position.stage(), position.claim(), details);
         }
 
         /** The process ends, and the supervisor starts another one. A follower gets a new name. */
         void replace() {
             process = ++lastNumber;
             departure = new Departure(DRAIN_MILLIS, ORDER_MILLIS);
-            startRevision = NEW;
+            startRevision = store.revision();
+            values = store.values();
             name = isMember ? name : "node-" + process;
-            long startMillis = 1_000L + random.nextInt(20_000);
-            startedAt = isValueBad && isOfService() ? Long.MAX_VALUE : now + startMillis;
-            if (startedAt == Long.MAX_VALUE) {
-                after(startMillis,
-                        () -> failedStart = new InstanceStart(process, build, name, NEW, now, 0, InstanceStart.Outcome.FAILED));
+            if (isOfService() && BAD_VALUES.contains(values.get(ZONE))) {
+                reachedByBadValue.add(number);
             }
+            long startMillis = 1_000L + random.nextInt(20_000);
+            startedAt = now + startMillis;
+            InstanceStart start = new InstanceStart(process, build, name, startRevision, now, 0, Outcome.OPEN)
+                    .withOrigin(origin());
+            switch (fault()) {
+                case "stops-start" -> failAfter(startMillis, start);
+                case "throws-in-run" ->
+                    failAfter(startMillis, start.withOrigin(new ProcessOrigin(number, origin().release(), true)));
+                case "exits-late" -> failAfter(startMillis + random.nextInt((int) GOOD_START_MILLIS), start);
+                case "fails-liveness" -> reportAfter(startMillis + GOOD_START_MILLIS, start.with(Outcome.FAILED));
+                default -> reportAfter(startMillis + GOOD_START_MILLIS, start.with(Outcome.GOOD));
+            }
+        }
+
+        private void reportAfter(long millis, InstanceStart start) {
+            String cluster = store.cluster();
+            after(millis, () -> {
+                if (process == start.id() && cluster.equals(store.cluster())) {
+                    store.report(start);
+                }
+            });
+        }
+
+        private void failAfter(long millis, InstanceStart start) {
+            reportAfter(millis, start.with(Outcome.EXITED));
+            after(millis, () -> {
+                if (process == start.id()) {
+                    startedAt = Long.MAX_VALUE;
+                    faultAt = now;
+                    after(1_000L + random.nextInt(60_000), () -> {
+                        if (process == start.id() && now < SUPERVISED_MILLIS) {
+                            replace();
+                        }
+                    });
+                }
+            });
         }
     }
 
     /** @param followers 0 for an embedded store */
-    SimulatedService(Random random, int members, int followers, boolean isValueBad) {
+    SimulatedService(Random random, int members, int followers) {
         this.random = random;
-        this.isValueBad = isValueBad;
+        // So that a restore can go back to before the start of all instances.
+        IntStream.range(0, 3).forEach(i -> store.write(ZONE, "zone-" + i));
         IntStream.range(0, members).forEach(i -> slots.add(new Slot("member-" + i, followers == 0 ? build(1) : STORE, true)));
         IntStream.range(0, followers).forEach(i -> slots.add(new Slot("follower-" + i, build(1), false)));
+    }
+
+    void write(String name, String value) {
+        store.write(name, value);
+        writtenAt = now;
+    }
+
+    void restore() {
+        store.restore(1);
+        writtenAt = now;
+    }
+
+    String anyBadValue() {
+        return BAD_VALUES.get(random.nextInt(BAD_VALUES.size()));
+    }
+
+    /** A job answers no roll call, so only its start shows it. */
+    void runJob() {
+        long id = ++lastNumber;
+        store.report(new InstanceStart(id, build(1), "job-" + id, store.revision(), now, 0,
+                random.nextBoolean() ? Outcome.GOOD : Outcome.EXITED)
+                .withOrigin(new ProcessOrigin(0, build(1).schema().hashCode(), true)));
     }
 
     private static ApplicationBuild build(int version) {

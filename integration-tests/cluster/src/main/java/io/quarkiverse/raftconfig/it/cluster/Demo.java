@@ -69,7 +69,9 @@ public final class Demo {
         Path app = Path.of(System.getProperty("demo.app"));
         Path directory = Path.of(System.getProperty("demo.directory"));
         try (Cluster cluster = Cluster.of(app, directory, JVM, httpPorts(port), Ports.free(REPLICAS),
-                Map.of(SETTING + "restart.supervised", "true", SETTING + "restart.drain-time", "1s"))) {
+                Map.of(SETTING + "restart.supervised", "true", SETTING + "restart.drain-time", "1s",
+                        // Otherwise the tour would stand still for 30 seconds.
+                        "raft-config.test.good-start-seconds", "3"))) {
             List<Replica> orders = orders(cluster, Path.of(System.getProperty("demo.orders")), directory);
             try {
                 new Demo(cluster, orders).run(exit);

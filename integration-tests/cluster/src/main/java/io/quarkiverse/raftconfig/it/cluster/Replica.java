@@ -97,6 +97,7 @@ public final class Replica implements AutoCloseable {
         isSupervised = true;
         set("quarkus.raft-config.restart.supervised", "true");
         set("quarkus.raft-config.restart.drain-time", "2s");
+        set("raft-config.test.good-start-seconds", "3");
     }
 
     /** From the next start on it has this setting. */

@@ -56,7 +56,7 @@ class ConsoleRestartOfFollowersIT {
         Assertions.assertThat(started).containsOnly(first);
         assertThat(alice.dialog()).containsText("a start has failed. Nothing was undone.");
         assertThat(alice.dialog()).containsText(first.id() + " did not start");
-        // The store knows the suspects when the other instance has run for 30 seconds.
+        // The store knows the suspects when the other instance has had a good start.
         assertThat(alice.dialog()).containsText("%billing.warehouse.zone");
         Assertions.assertThat(STORE.values()).containsKey("%billing.warehouse.zone");
         alice.pictures("restart-failed");

@@ -20,6 +20,7 @@ final class Supervisor {
     static void announce(Replica replica) {
         replica.set("quarkus.raft-config.restart.supervised", "true");
         replica.set("quarkus.raft-config.restart.drain-time", "1s");
+        replica.set("raft-config.test.good-start-seconds", "3");
     }
 
     /** Supervises until the page shows {@code end}, and returns the replicas in the order of their starts. */

@@ -1596,7 +1596,7 @@ paths:
         Restarts the instances of one application that keep old values. Without `next`, the request changes nothing, and shows the
         instances. Send the `next` of each response with the following request, to any member, until `state` is not `running`. A request
         can be repeated, and a step takes about half a second. If the requests stop, so does the restart. It needs the right to write all
-        properties of the application, or `admin` if the application is a store for others. 404 means that no instance runs.
+        properties of the application, or `admin` if the application is a store for others. 404 means that no instance runs. Jobs don't count.
       parameters:
         - name: application
           in: query
@@ -1613,7 +1613,7 @@ paths:
               properties:
                 revision: {type: integer, format: int64, minimum: 0, description: 'That the instances are to use; the current one by default. Ignored with `next`.'}
                 acceptDowntime: {type: boolean, default: false, description: Allows the restart of a single instance or voter.}
-                deadline: {type: string, pattern: '^[1-9][0-9]{0,3}[smh]$', default: 5m, description: How long an instance may take to come back.}
+                deadline: {type: string, pattern: '^[1-9][0-9]{0,3}[smh]$', default: 5m, description: 'How long an instance may take to come back, besides the 30 seconds of a good start.'}
                 next: {type: string, description: From the previous response.}
       responses:
         '200':
@@ -3139,8 +3139,10 @@ components:
           type: string
           description: >-
             `running`, or how it has ended: `done`, `failed` (a start has failed), `timed-out`, `needs-downtime` (without `acceptDowntime`), or
-            `incomplete` (other instances must be restarted by hand, or are not known). Only `done` is a success.
+            `incomplete` (instances must be restarted by hand or are not known, or the values or the release have changed meanwhile). Only `done`
+            is a success: each connected instance uses the stored values.
         detail: {type: string, description: 'For people: what the restart waits for, or why it has ended.'}
+        waiting: {type: boolean, description: 'Only while the state is `running` and no instance can leave.'}
         names: {type: array, items: {type: string}, description: 'The properties that wait for a restart, without profiles; at most 100.'}
         instances:
           type: array
@@ -3154,6 +3156,7 @@ components:
               ready: {type: boolean}
               needsRestart: {type: boolean}
               status: {type: string, description: '`running`, `leaving`, `unsupervised`, `pinned` (by `startup.values`), `earlier-version` or `silent`.'}
+              readinessOnly: {type: boolean, description: 'Only if its liveness and its live beans are not known, because of an earlier version.'}
         away: {type: array, items: {type: string}, description: The instances that are leaving or are not back yet.}
         returned:
           type: array
@@ -3165,9 +3168,12 @@ components:
               node: {type: string}
               afterMillis: {type: integer, format: int64}
         failedStart: {$ref: '#/components/schemas/RaftConfigFailedStarts'}
+        brokenInstance:
+          type: string
+          description: Only if the state is `failed` because of this instance, and it still runs. After an undo, it needs another restart.
         firstStartFailed:
           type: boolean
-          description: Only if a build that waited for the restart has reported a failed start with the revision, that start has used no later change, and no instance is ready with it.
+          description: Only if the first instance has run well without the write of the revision, has failed with it, and no other cause is known.
         next: {type: string, description: Only while the state is `running`.}
     RaftConfigFailedStarts:
       type: object
@@ -4601,6 +4607,7 @@ components:
         | `invalid-input` | | A parameter, a header or the body has the wrong form. |
         | `not-possible` | | The parts of the request can't be combined, or this node can't do what they ask for. |
         | `no-such-path` | | The API has no route for the path. A proxy may have decoded the name of a property in it. |
+        | `nothing-to-restart` | | No instance of the application runs, so none can be restarted. |
         | `store-not-durable` | | The member lacks a setting without which it would lose what is written. |
         | `name-empty` | | The name is empty. |
         | `name-too-long` | `max` | The name has more than `max` bytes. |
@@ -4717,7 +4724,7 @@ components:
         | `afterPlannedEnd` | `true`: the reason concerns the time after the planned end of a temporary value. |
         | `forwarded` | `true`: this node is a follower, and a member has given the reason. The `field` of a violation is then `write`. |
         | `property` | With `forwarded`: what the member has rejected. |
-      enum: [unspecified, invalid-input, not-possible, no-such-path, store-not-durable,
+      enum: [unspecified, invalid-input, not-possible, no-such-path, nothing-to-restart, store-not-durable,
         name-empty, name-too-long, name-syntax, name-needs-quotes, name-reserved,
         name-of-proposal, protected, protected-setting, protected-unless-opened, protected-for-others, protected-by-reference,
         fixed-by-build, needs-application, misspelled-setting, no-such-component, unconfirmed-setting, unmapped-name, unknown-name,

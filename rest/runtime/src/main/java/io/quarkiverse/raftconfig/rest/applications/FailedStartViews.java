@@ -77,7 +77,7 @@ record FailedStartViews(ClientVisibleState state, Map<ApplicationBuild, BuildIns
     }
 
     /** Names that are protected on this node count too, because the application may have opened them. */
-    static boolean hasChangedSince(InstanceStart start, ClientVisibleState state) {
+    private static boolean hasChangedSince(InstanceStart start, ClientVisibleState state) {
         return !stateFor(start.build(), state)
                 .differingFrom(start.revision(), name -> start.build().mayRead(ParsedName.of(name).profile())).isEmpty();
     }

@@ -1,11 +1,7 @@
 package io.quarkiverse.raftconfig.rest.applications;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -25,20 +21,16 @@ import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.fleet.MemberFleet;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.FailedStarts;
-import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
-import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
-import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
-import io.quarkiverse.raftconfig.fleet.restarts.ExitOrder;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.fleet.restarts.RestartCodec;
 import io.quarkiverse.raftconfig.fleet.restarts.RestartGroup;
 import io.quarkiverse.raftconfig.fleet.restarts.RestartProgress;
 import io.quarkiverse.raftconfig.fleet.restarts.RestartRules;
-import io.quarkiverse.raftconfig.fleet.restarts.RestartStep;
+import io.quarkiverse.raftconfig.fleet.restarts.host.RestartCoordinator;
 import io.quarkiverse.raftconfig.properties.name.NameRules;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
-import io.quarkiverse.raftconfig.properties.state.ClientVisibleState;
-import io.quarkiverse.raftconfig.raft.ReplicaId;
+import io.quarkiverse.raftconfig.rejection.CodedReason;
+import io.quarkiverse.raftconfig.rejection.ReasonCode;
 import io.quarkiverse.raftconfig.rest.access.Caller;
 import io.quarkiverse.raftconfig.rest.cluster.MembershipOperations;
 import io.quarkiverse.raftconfig.rest.http.ApiCall;
@@ -52,7 +44,7 @@ import io.quarkiverse.raftconfig.writes.model.AuditLog;
 import io.quarkiverse.raftconfig.writes.steps.ResultDelivery;
 import io.smallrye.mutiny.Uni;
 
-/** Handles the request for one step of a restart: it calls the roll, decides by {@link RestartRules}, and sends the orders. */
+/** Handles the request for one step of a restart: it checks the rights, and shows what {@link RestartCoordinator} has done. */
 public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules names) {
 
     /** Before each step but the first, so that a client can repeat the request without a timer. */
@@ -96,9 +88,10 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
         String next = checks.text(body.get("next"), "next");
         RestartProgress progress = next == null ? null : RestartCodec.progress(next);
         if (next != null && progress == null) {
-            checks.addViolation("next", "must be the next of the previous step");
+            checks.addViolation("next", "must be the next of the previous step, from a member with the same version");
         }
-        var terms = new RestartRules.Terms(body.path("acceptDowntime").booleanValue(), deadline(body, checks).toMillis());
+        var terms = new RestartRules.Terms(body.path("acceptDowntime").booleanValue(), deadline(body, checks).toMillis(),
+                fleet.node().limits().goodStart().toMillis());
         RequestTimeout timeout = call.timeout();
         call.throwIfInvalid();
         return new Request(Caller.of(call), Objects.requireNonNullElse(application, own.application()),
@@ -133,102 +126,46 @@ public record RestartOperations(Fleet fleet, ApplicationBuild own, NameRules nam
     }
 
     private CompletionStage<ObjectNode> step(Request request, MemberStatus status, Executor workers) {
-        long revision = request.progress != null ? request.progress.revision()
-                : Objects.requireNonNullElse(request.revision, status.revision());
-        if (revision > status.revision()) {
+        long revision = Objects.requireNonNullElse(request.revision, status.revision());
+        if (request.progress == null && revision > status.revision()) {
             throw Problem.invalid("revision", "must not be later than the revision of the store, " + status.revision());
         }
-        RestartGroup.Members members = membersOf(status);
-        return call(request, revision, members, List.of()).thenComposeAsync(
-                answers -> decide(request, new RestartGroup(request.application, revision, members, answers), workers),
-                workers);
+        var step = new RestartCoordinator.Request(request.application, revision, request.progress, request.terms);
+        return ((MemberFleet) fleet).restarts().step(step, status, requester(request), workers)
+                .thenComposeAsync(result -> view(request, result), workers);
     }
 
-    private static RestartGroup.Members membersOf(MemberStatus status) {
-        SortedSet<String> all = new TreeSet<>();
-        SortedSet<String> voters = new TreeSet<>();
-        for (ReplicaId replica : status.membership().replicas()) {
-            all.add(replica.node().value());
-            if (status.membership().isVoter(replica)) {
-                voters.add(replica.node().value());
+    private RestartCoordinator.Requester requester(Request request) {
+        return new RestartCoordinator.Requester() {
+            @Override
+            public void permit(RestartGroup group) {
+                // The roll call may have found a build that was not announced yet.
+                requireRight(request, group.instances().stream().map(Instance::build));
+                if (group.instances().stream().anyMatch(Instance::isMember) && !request.application.equals(own.application())) {
+                    request.caller.requireAdmin("the restart of members of the store");
+                }
             }
-        }
-        return new RestartGroup.Members(status.nodeName(), all, voters, !status.changing() && status.missingVoters().isEmpty());
-    }
 
-    private CompletionStage<ObjectNode> decide(Request request, RestartGroup group, Executor workers) {
-        // The roll call may have found a build that was not announced yet.
-        requireRight(request, group.instances().stream().map(Instance::build));
-        if (group.instances().stream().anyMatch(Instance::isMember) && !request.application.equals(own.application())) {
-            request.caller.requireAdmin("the restart of members of the store");
-        }
-        FailedStarts failed = failedStarts(group);
-        if (request.progress == null && failed == null && group.instances().isEmpty()) {
-            throw Problem.notFound("No instance of the application " + RequestChecks.printable(request.application) + " runs");
-        }
-        long now = fleet.node().clock().wallClockMillis();
-        RestartStep step = RestartRules.step(group, failed == null ? null : failed.latest(),
-                Objects.requireNonNullElse(request.progress, RestartProgress.begin(group.revision(), now)), request.terms, now);
-        audit(request, group, step);
-        CompletionStage<List<Instance>> obeyed = step.orders().isEmpty() ? CompletableFuture.completedFuture(List.of())
-                : call(request, group.revision(), group.members(), step.orders());
-        return obeyed.thenCombineAsync(failureView(failed, request.caller), (answers, failure) -> {
-            RestartProgress progress = step.progress().seeing(
-                    new RestartGroup(group.application(), group.revision(), group.members(), answers).instances(), now);
-            ObjectNode view = RestartViews.view(group, step, progress, failure, now);
-            boolean isEvidence = failed != null && step.isFirstFailure() && isCausedBy(failed.latest(), group.revision());
-            return isEvidence ? view.put("firstStartFailed", true) : view;
-        }, workers);
-    }
-
-    private CompletionStage<List<Instance>> call(Request request, long revision, RestartGroup.Members members,
-            List<ExitOrder> orders) {
-        return ((MemberFleet) fleet).rollCalls().ofAll(new FeedRequest.RollCall(request.application, revision, orders),
-                members.all(), fleet.node().limits().rollCallMillis());
-    }
-
-    /** A start that has failed with other values than those of the revision, or of a later one, says nothing about these. */
-    private @Nullable FailedStarts failedStarts(RestartGroup group) {
-        ClientVisibleState state = fleet.node().state().visible();
-        return MembershipOperations.applicationsOf(fleet).starts().failures().stream()
-                .filter(it -> it.latest().build().application().equals(group.application()))
-                .filter(it -> it.latest().revision() >= group.revision()
-                        || !FailedStartViews.hasChangedSince(it.latest(), state))
-                .findFirst().orElse(null);
-    }
-
-    /** A start before {@code revision} counts too, if that write has brought back a value that the start has read. */
-    private boolean isCausedBy(InstanceStart start, long revision) {
-        if (start.revision() >= revision) {
-            return !usesLaterChange(start, revision);
-        }
-        StartInputs inputs = start.inputs();
-        return inputs != null && fleet.node().state().visible().newestFirst().takeWhile(it -> it.revision() >= revision)
-                .filter(it -> it.revision() == revision).flatMap(it -> it.changes().stream())
-                .anyMatch(it -> inputs.changed().contains(it.name()));
-    }
-
-    /** Whether the start may have failed because of a later write than that of {@code revision}. */
-    private boolean usesLaterChange(InstanceStart start, long revision) {
-        StartInputs inputs = start.inputs();
-        return fleet.node().state().visible().newestFirst().takeWhile(it -> it.revision() > revision)
-                .filter(it -> it.revision() <= start.revision()).flatMap(it -> it.changes().stream())
-                .anyMatch(it -> inputs == null || inputs.changed().contains(it.name()));
-    }
-
-    private CompletionStage<Optional<ObjectNode>> failureView(@Nullable FailedStarts failed, Caller caller) {
-        return failed == null ? CompletableFuture.completedFuture(Optional.empty())
-                : RunningInstances.of(fleet).map(running -> Optional.of(new FailedStartViews(fleet.node().state().visible(),
-                        running.census().builds(), names, caller.rights()).view(failed))).subscribeAsCompletionStage();
-    }
-
-    /** Before the order is sent, because it may end this process. */
-    private static void audit(Request request, RestartGroup group, RestartStep step) {
-        for (Instance instance : group.instances()) {
-            if (step.orders().contains(new ExitOrder(instance.process(), instance.claim(), ExitOrder.Kind.EXIT))) {
+            @Override
+            public void ends(Instance instance, RestartGroup group) {
                 AuditLog.done(request.caller.name(), "restart " + RequestChecks.printable(instance.node()) + " of "
                         + RequestChecks.printable(group.application()) + " for revision " + group.revision());
             }
+        };
+    }
+
+    private CompletionStage<ObjectNode> view(Request request, RestartCoordinator.Result result) {
+        FailedStarts failed = result.failedStarts();
+        if (request.progress == null && failed == null && result.group().instances().isEmpty()) {
+            CodedReason reason = ReasonCode.NOTHING_TO_RESTART.of("No instance of the application "
+                    + RequestChecks.printable(request.application) + " runs. A job is not an instance");
+            throw Problem.notFound(reason.message()).because(reason);
         }
+        ObjectNode view = RestartViews.view(result);
+        return failed == null ? CompletableFuture.completedFuture(view)
+                : RunningInstances.of(fleet).map(running -> view.<ObjectNode> set("failedStart",
+                        new FailedStartViews(fleet.node().state().visible(), running.census().builds(), names,
+                                request.caller.rights()).view(failed)))
+                        .subscribeAsCompletionStage();
     }
 }

@@ -258,6 +258,15 @@ public final class ApplicationCodec {
         return inputs == null ? start : start.withInputs(inputs.withInvalid(invalid));
     }
 
+    /** For a start, it is appended after the invalid names of all starts, in version 4 of the frame. */
+    public static void write(ByteWriter out, ProcessOrigin origin) {
+        out.i64(origin.slot()).i64(origin.release()).flag(origin.isJob());
+    }
+
+    public static ProcessOrigin origin(ByteReader in) {
+        return new ProcessOrigin(in.i64(), in.i64(), in.flag());
+    }
+
     public static void write(ByteWriter out, StaleReader stale) {
         out.string(stale.node()).string(stale.application()).field(stale.failed(), ApplicationCodec::write)
                 .all(stale.names(), ByteWriter::string);

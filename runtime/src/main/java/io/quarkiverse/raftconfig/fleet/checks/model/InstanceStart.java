@@ -12,15 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param beganAtMillis since 1970, by the clock of the instance
  * @param link the number of the connection over which a follower has reported it. Each new connection has a higher one
  * @param inputs null unless the instance itself has reported a failure, and no node of an earlier version has passed that on
+ * @param origin null if the instance, or a node that has passed the report on, has an earlier version
  */
 public record InstanceStart(long id, ApplicationBuild build, String node, long revision, long beganAtMillis, long link,
-        Outcome outcome, @Nullable StartInputs inputs) {
+        Outcome outcome, @Nullable StartInputs inputs, @Nullable ProcessOrigin origin) {
 
     /** The earliest first. The revision counts most, because a start with older values says nothing about newer ones. */
     public static final Comparator<InstanceStart> ORDER = Comparator.comparingLong(InstanceStart::revision)
             .thenComparingLong(InstanceStart::beganAtMillis).thenComparingLong(InstanceStart::id);
 
-    /** {@link #OPEN} and {@link #LOST} are provisional. An instance reports at most one of the other outcomes. */
+    /** {@link #OPEN} and {@link #LOST} are provisional. Of the others, only a good start can follow a failure. */
     public enum Outcome {
         /** The instance is starting, or has not run long enough yet. */
         OPEN,
@@ -28,7 +29,7 @@ public record InstanceStart(long id, ApplicationBuild build, String node, long r
         LOST,
         /** It was stopped on purpose while the outcome was open. */
         STOPPED,
-        /** The application did not start. */
+        /** The application did not start, or its liveness check is down. */
         FAILED,
         /** The application has started, and has ended by itself soon after. */
         EXITED,
@@ -42,15 +43,27 @@ public record InstanceStart(long id, ApplicationBuild build, String node, long r
 
     public InstanceStart(long id, ApplicationBuild build, String node, long revision, long beganAtMillis, long link,
             Outcome outcome) {
-        this(id, build, node, revision, beganAtMillis, link, outcome, null);
+        this(id, build, node, revision, beganAtMillis, link, outcome, null, null);
     }
 
     public InstanceStart with(Outcome next) {
-        return new InstanceStart(id, build, node, revision, beganAtMillis, link, next, inputs);
+        return new InstanceStart(id, build, node, revision, beganAtMillis, link, next, inputs, origin);
     }
 
     public InstanceStart withInputs(@Nullable StartInputs found) {
-        return new InstanceStart(id, build, node, revision, beganAtMillis, link, outcome, found);
+        return new InstanceStart(id, build, node, revision, beganAtMillis, link, outcome, found, origin);
+    }
+
+    public InstanceStart withOrigin(@Nullable ProcessOrigin known) {
+        return new InstanceStart(id, build, node, revision, beganAtMillis, link, outcome, inputs, known);
+    }
+
+    public boolean isOfJob() {
+        return origin != null && origin.isJob();
+    }
+
+    public InstanceStart asOfReplica() {
+        return origin == null ? this : withOrigin(origin.asReplica());
     }
 
     /**
@@ -66,13 +79,15 @@ public record InstanceStart(long id, ApplicationBuild build, String node, long r
     }
 
     public InstanceStart withLink(long nextLink) {
-        return new InstanceStart(id, build, node, revision, beganAtMillis, nextLink, outcome, inputs);
+        return new InstanceStart(id, build, node, revision, beganAtMillis, nextLink, outcome, inputs, origin);
     }
 
     /** Whether this report is newer than {@code known}, which is about the same start. Reports may arrive in any order. */
     public boolean replaces(InstanceStart known) {
         boolean linkDecides = !outcome.isFinal() && !known.outcome.isFinal() && link != known.link;
-        boolean addsInputs = outcome == known.outcome && inputs != null && known.inputs == null;
-        return linkDecides ? link > known.link : outcome.compareTo(known.outcome) > 0 || addsInputs;
+        boolean addsInputs = inputs != null && known.inputs == null;
+        boolean addsOrigin = origin != null && (known.origin == null || (known.isOfJob() && !isOfJob()));
+        return linkDecides ? link > known.link
+                : outcome.compareTo(known.outcome) > 0 || (outcome == known.outcome && (addsInputs || addsOrigin));
     }
 }

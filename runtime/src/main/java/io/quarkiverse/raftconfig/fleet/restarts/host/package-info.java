@@ -1,4 +1,4 @@
-/** Carries the roll calls of a restart to the members and their followers. */
+/** Makes the steps of a restart on a member, and carries its roll calls to the members and their followers. */
 @NullMarked
 package io.quarkiverse.raftconfig.fleet.restarts.host;
 

@@ -1,0 +1,31 @@
+package io.quarkiverse.raftconfig.fleet.restarts;
+
+import java.util.List;
+
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
+
+/**
+ * What shows whether the start of an instance was good, and with which values. Earlier versions don't answer this.
+ *
+ * @param probationMillis how long it must still run until its start is good
+ * @param drainMillis how long it needs to leave the load balancer
+ * @param changed the other properties that it uses, besides its old values, and that were different at its start
+ * @param downChecks its liveness checks that are down
+ * @param failedBeans its live beans that could not be created with the stored values
+ */
+public record InstanceDetails(ProcessOrigin origin, long probationMillis, long drainMillis, List<String> changed,
+        List<String> downChecks, List<String> failedBeans) {
+
+    /** For each list. A full one may lack names. */
+    public static final int NAMES_MAX = 20;
+
+    public InstanceDetails {
+        changed = limited(changed);
+        downChecks = limited(downChecks);
+        failedBeans = limited(failedBeans);
+    }
+
+    private static List<String> limited(List<String> names) {
+        return names.stream().sorted().distinct().limit(NAMES_MAX).toList();
+    }
+}
