@@ -36,3 +36,10 @@ test('an instance that is not ready or not known is never marked as good', () =>
     const instances = [instance('a', { ready: false }), instance('b', { status: 'silent' }), instance('c', { status: 'new' })];
     assert.deepEqual(lines({ instances }), ['open: a is not ready', 'unknown: b does not answer', 'unknown: c new']);
 });
+
+test('a broken instance, or one of which only the readiness is known, is not marked as good', () => {
+    const instances = [instance('a'), instance('b', { readinessOnly: true })];
+    const [a, b] = lines({ state: 'failed', instances, brokenInstance: 'a' });
+    assert.equal(a, 'objected: a runs with the values, but is not healthy');
+    assert.match(b, /^unknown: b is ready\. Whether it is live is not known/);
+});

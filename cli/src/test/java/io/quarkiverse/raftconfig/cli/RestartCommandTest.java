@@ -188,6 +188,28 @@ class RestartCommandTest {
     }
 
     @Test
+    void thePreviewShowsWhatItWaitsForWhateverTheWords() {
+        store.at("/restarts", RestartAnswers.step("running", ",'next':'a','waiting':true,'detail':'Es fehlt kiosk-1.'"));
+
+        assertThat(user.run("restart", "--dry-run").success()).contains("Es fehlt kiosk-1.");
+    }
+
+    @Test
+    void aStoreWithoutInstancesIsNotTakenForAnEarlierVersion() {
+        store.at("/restarts", FakeStore.of(404, "application/problem+json",
+                "{\"type\":\"urn:raft-config:problem:not-found\",\"code\":\"nothing-to-restart\",\"detail\":\"None\"}"));
+
+        assertThat(user.run("restart", "--app", "mail").failure(8)).doesNotContain("earlier version");
+    }
+
+    @Test
+    void whatIsNotKnownAboutAnEarlierVersionIsSaid() {
+        store.at("/restarts", RestartAnswers.step("done", ",'instances':[{'node':'kiosk-1','readinessOnly':true}]"));
+
+        assertThat(user.run("restart", "--yes").success()).contains("it is not known whether these are live: kiosk-1.");
+    }
+
+    @Test
     void aStoreOfAnEarlierVersionLeavesTheWayByHand() {
         store.answer(json("{" + NEEDS_RESTART + "}"));
         store.at("/restarts", problem(404, "not-found"));

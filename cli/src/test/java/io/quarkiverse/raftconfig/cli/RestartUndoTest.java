@@ -57,6 +57,24 @@ class RestartUndoTest {
     }
 
     @Test
+    void anInstanceThatStillRunsIsRestartedAfterTheUndo() {
+        store.at("/restarts", running("a"), step("failed", ",'brokenInstance':'kiosk-2','firstStartFailed':true"), running("b"),
+                RestartAnswers.done());
+
+        assertThat(set().failure(8)).contains("It is failed.", "has undone revision 4. All instances use the earlier values.");
+        assertThat(sentTo(store, "/restarts").get(2).body()).contains("\"revision\":5");
+    }
+
+    @Test
+    void anInstanceThatCannotBeRestartedAfterTheUndoIsNamed() {
+        store.at("/restarts", running("a"), step("failed", ",'brokenInstance':'kiosk-2','firstStartFailed':true"),
+                step("timed-out", ""));
+
+        assertThat(set().failure(8)).contains("kiosk-2 may still run with the undone ones", "raft-config restart")
+                .doesNotContain("comes back");
+    }
+
+    @Test
     void withoutAGoodStartTheWaitingNamesAreTheSuspects() {
         store.at("/restarts", running("a"), step("failed", FIRST_START_FAILED.replace("lastGood", "other")));
 

@@ -63,6 +63,15 @@ public final class RestartReport {
                 + response.text("revision") + ".";
     }
 
+    /** Names the instances whose other health checks and live beans the store can't see. Empty if there are none. */
+    public static List<String> partlyKnown(Json response) {
+        List<String> nodes = response.list("instances").stream().filter(it -> it.isTrue("readinessOnly"))
+                .map(it -> it.text("node")).toList();
+        return nodes.isEmpty() ? List.of()
+                : List.of("! Because of an earlier version, it is not known whether these are live: "
+                        + String.join(", ", nodes) + ".");
+    }
+
     /**
      * How to start a single member whose value stops its start. Empty unless the restart would take such a member.
      *
@@ -93,7 +102,7 @@ public final class RestartReport {
         String detail = result.text("detail");
         Stream<String> lines = switch (result.text("state")) {
             case "failed" -> Stream.of("The " + subject + " has stopped, because a start has failed.",
-                    result.has("failedStart") ? "" : detail);
+                    result.has("failedStart") && !result.has("brokenInstance") ? "" : detail);
             case "timed-out" ->
                 Stream.of("The " + subject + " has timed out.", detail, "When all instances are ready again, run: " + restart);
             case "needs-downtime" -> Stream.of(detail, "To restart it anyway: " + restart + " --accept downtime");

@@ -23,6 +23,7 @@ final class AutomaticUndo {
     private static final Set<String> SUSPICIOUS = Set.of("failed", "timed-out", "unknown");
 
     private final RestartContext context;
+    private final RestartSteps steps;
     private final UndoConditions conditions;
     private final boolean isAllowed;
     private final String revision;
@@ -30,7 +31,8 @@ final class AutomaticUndo {
     private final @Nullable String owner;
 
     /** @param isAllowed false for a kind of write that is never undone unasked */
-    AutomaticUndo(RestartContext context, UndoConditions conditions, boolean isAllowed) {
+    AutomaticUndo(RestartContext context, RestartSteps steps, UndoConditions conditions, boolean isAllowed) {
+        this.steps = steps;
         this.context = context;
         this.conditions = conditions;
         this.isAllowed = isAllowed;
@@ -43,16 +45,14 @@ final class AutomaticUndo {
     private record Undo(Json json, List<String> lines) {
     }
 
-    /**
-     * @param result the last response of a restart that has not completed
-     * @param explanation of that end
-     */
-    RestartOutcome after(Json result, List<String> explanation) {
+    /** @param result the last response of a restart that has not completed */
+    RestartOutcome after(Json result) {
         Optional<String> obstacle = obstacle(result);
         Undo undo = obstacle.isPresent() ? notMade(result, obstacle.get()) : undo(result);
-        boolean isOnlySuspect = conditions.hasChangedValues() && conditions.otherCause().isEmpty();
+        boolean isOnlySuspect = result.isTrue("firstStartFailed") && conditions.hasChangedValues()
+                && conditions.otherCause().isEmpty();
         Json failedStart = result.at("failedStart");
-        List<String> lines = new ArrayList<>(explanation);
+        List<String> lines = new ArrayList<>(steps.explain(result));
         lines.addAll(isOnlySuspect ? FailedStartsReport.cause(failedStart)
                 : FailedStartsReport.withRemedies(failedStart, context.commands().store()));
         if (!failedStart.isMissing() && !failedStart.has("lastGood") && !conditions.waitingNames().isEmpty()) {
@@ -99,11 +99,20 @@ final class AutomaticUndo {
                     "Revision " + revision + " is not undone yet, because a second person must approve the undo: "
                             + context.commands().approve(response.at("proposal").text("revision")));
         }
-        String instance = result.at("failedStart").list("starts").stream().map(it -> it.text("node")).findFirst()
-                .orElse("The instance");
-        return new Undo(Json.EMPTY.with("state", "undone").with("response", response),
-                List.of("Revision " + response.text("revision") + " has undone revision " + revision + ". " + instance
-                        + " comes back by itself, with the earlier values."));
+        return new Undo(Json.EMPTY.with("state", "undone").with("response", response), List.of("Revision "
+                + response.text("revision") + " has undone revision " + revision + ". " + recovery(result, response)));
+    }
+
+    /** A supervisor only starts an instance that has ended. One that still runs needs another restart. */
+    private String recovery(Json result, Json undone) {
+        if (!result.has("brokenInstance")) {
+            return result.at("failedStart").list("starts").stream().map(it -> it.text("node")).findFirst()
+                    .orElse("The instance") + " comes back by itself, with the earlier values.";
+        }
+        Json again = steps.completeFor(undone.at("revision"));
+        return RestartSteps.isDone(again) ? "All instances use the earlier values."
+                : result.text("brokenInstance") + " may still run with the undone ones. "
+                        + String.join(" ", steps.explain(again));
     }
 
     /**

@@ -88,7 +88,7 @@ public final class RequestedRestart {
         if (!RestartSteps.isDone(preview) && !preview.list("instances").isEmpty()) {
             context.show(RestartReport.preview(preview));
         }
-        if (RestartSteps.isRunning(preview) && preview.text("detail").startsWith("Waiting")) {
+        if (preview.isTrue("waiting")) {
             context.show(preview.text("detail"));
         }
         List<String> wayBack = RestartReport.wayBack(preview, null);

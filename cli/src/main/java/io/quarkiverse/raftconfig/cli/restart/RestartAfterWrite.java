@@ -90,7 +90,7 @@ public final class RestartAfterWrite {
         Json result = steps.complete(preview);
         if (!RestartSteps.isDone(result)) {
             UndoConditions conditions = new UndoConditions(context.store(), written, application, before, steps.names());
-            return new AutomaticUndo(context, conditions, mayBeUndone).after(result, steps.explain(result));
+            return new AutomaticUndo(context, steps, conditions, mayBeUndone).after(result);
         }
         written.end().ifPresent(it -> context.show("The end of the value at " + it + " needs another restart. Then run: "
                 + context.restartCommand(before.option(application))));

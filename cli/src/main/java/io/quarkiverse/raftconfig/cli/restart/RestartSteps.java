@@ -107,8 +107,14 @@ final class RestartSteps {
         }
         if (isDone(response)) {
             context.show(RestartReport.done(response));
+            context.show(RestartReport.partlyKnown(response));
         }
         return response.only(it -> !it.equals("next"));
+    }
+
+    /** Restarts for {@code revision}, and returns the last response. */
+    Json completeFor(Json revision) {
+        return complete(preview(revision));
     }
 
     /** The properties that have waited at any step. The last response lacks those of an instance that is down. */
@@ -175,7 +181,7 @@ final class RestartSteps {
     }
 
     private String rejection(CommandFailure failure) {
-        if (!failure.is("not-found") || failure.problem().text("detail").startsWith("No instance of")) {
+        if (!failure.is("not-found") || failure.problem().text("code").equals("nothing-to-restart")) {
             return reason(failure);
         }
         boolean lacksRoute = failure.problem().text("code").equals("no-such-path") || running.runs(application);

@@ -143,6 +143,8 @@ export const texts = {
         'restart.notBack': 'is not back',
         'restart.back': 'is ready again, after {n} s',
         'restart.notReady': 'is not ready',
+        'restart.broken': 'runs with the values, but is not healthy',
+        'restart.readinessOnly': 'is ready. Whether it is live is not known, because of an earlier version',
         'restart.notNeeded': 'uses the present values',
         'restart.status.unsupervised': 'needs a restart by hand, because it lacks quarkus.raft-config.restart.supervised=true',
         'restart.status.pinned': 'sees no changes until it starts without quarkus.raft-config.startup.values',
@@ -966,6 +968,8 @@ export const texts = {
         'restart.notBack': 'ist nicht zurück',
         'restart.back': 'ist wieder bereit, nach {n} s',
         'restart.notReady': 'ist nicht bereit',
+        'restart.broken': 'läuft mit den Werten, ist aber gestört',
+        'restart.readinessOnly': 'ist bereit. Wegen einer älteren Version ist über die Liveness nichts bekannt',
         'restart.notNeeded': 'verwendet die jetzigen Werte',
         'restart.status.unsupervised':
             'braucht einen Neustart von Hand, weil quarkus.raft-config.restart.supervised=true fehlt',

@@ -14,8 +14,15 @@ import { hasText, t } from '../language/texts.js';
  * @param {Map<string, number>} returned by node, after how many milliseconds it was ready again
  * @returns {Line[]}
  */
-export function instanceLines({ state, instances, away }, returned) {
-    const present = instances.filter(({ node }) => !away.includes(node)).map((it) => line(it, returned.get(it.node)));
+export function instanceLines({ state, instances, away, brokenInstance }, returned) {
+    /** @type {Line[]} */
+    const present = instances
+        .filter(({ node }) => !away.includes(node))
+        .map((it) =>
+            it.node === brokenInstance
+                ? { node: it.node, mark: 'objected', text: t('restart.broken') }
+                : line(it, returned.get(it.node)),
+        );
     /** @type {Omit<Line, 'node'>} */
     const absence =
         state === 'running' ? { mark: 'open', text: t('restart.away') } : { mark: 'objected', text: t('restart.notBack') };
@@ -29,7 +36,7 @@ export function instanceLines({ state, instances, away }, returned) {
  * @param {number | undefined} afterMillis
  * @returns {Line}
  */
-function line({ node, ready, needsRestart, status }, afterMillis) {
+function line({ node, ready, needsRestart, status, readinessOnly }, afterMillis) {
     if (status === 'leaving') {
         return { node, mark: 'open', text: t('restart.away') };
     } else if (status !== 'running' && (status !== 'unsupervised' || needsRestart)) {
@@ -39,6 +46,8 @@ function line({ node, ready, needsRestart, status }, afterMillis) {
         return { node, mark: 'old', text: t('state.restart') };
     } else if (!ready) {
         return { node, mark: 'open', text: t('restart.notReady') };
+    } else if (readinessOnly) {
+        return { node, mark: 'unknown', text: t('restart.readinessOnly') };
     }
     const text = afterMillis === undefined ? t('restart.notNeeded') : t('restart.back', { n: Math.round(afterMillis / 1_000) });
     return { node, mark: 'used', text };

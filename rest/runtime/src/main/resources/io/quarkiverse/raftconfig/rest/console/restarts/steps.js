@@ -10,9 +10,16 @@ import { isTemporary, Problem } from '../api/client.js';
  * @property {string[]} away the instances that have left, and are not back
  * @property {{ node: string, afterMillis: number }[]} returned
  * @property {import('../model/applications.js').FailedStarts} [failedStart]
+ * @property {string} [brokenInstance] that runs with the values, but has a fault
  * @property {string} [next] only while it runs
  *
- * @typedef {{ node: string, member: boolean, ready: boolean, needsRestart: boolean, status: string }} Instance
+ * @typedef {object} Instance
+ * @property {string} node
+ * @property {boolean} member
+ * @property {boolean} ready
+ * @property {boolean} needsRestart
+ * @property {string} status
+ * @property {boolean} [readinessOnly] if it has an earlier version, which does not say whether it is live
  */
 
 /** How long a restart may make no progress, and how long the page waits for a member that does not answer. */
