@@ -78,6 +78,8 @@ class RestartMembersIT {
         assertThat(count(EXIT)).isEqualTo(exitsBefore + 3);
         assertThat(REPLICAS.get(0).get("/raft-config/v1/applications").json().path("failedStarts").findValuesAsText("outcome"))
                 .doesNotContain("exited", "lost");
+        // No instance has started with this value, so it would prevent the undo in another test.
+        shell.run("raft-config unset shop.banner").success();
     }
 
     @Test
