@@ -21,7 +21,7 @@ import io.quarkiverse.raftconfig.fleet.restarts.SimulatedService.Slot;
 class RestartSimulationTest {
 
     private static final int FIRST = Integer.getInteger("exits.first", 0);
-    private static final int SEEDS = Integer.getInteger("exits.seeds", 200);
+    private static final int SEEDS = Integer.getInteger("exits.seeds", 500);
 
     @Test
     void aGoodValueReachesAllInstancesAndEachRestartsOnce() {
