@@ -1,7 +1,7 @@
 package io.quarkiverse.raftconfig.compat;
 
 import java.lang.reflect.Field;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -35,10 +35,14 @@ public final class QuarkusLifecycle {
 
     /** Whether {@code main} is in {@code Quarkus.waitForExit}, or waits in the same way for want of a main method. */
     public static boolean waitsForExit(Thread main) {
-        StackTraceElement[] stack = main.getStackTrace();
-        return Stream.of(stack).anyMatch(it -> it.getMethodName().equals("awaitUninterruptibly"))
-                && Stream.of(stack).map(StackTraceElement::getClassName).filter(it -> it.startsWith("io.quarkus.")).findFirst()
-                        .filter(ApplicationLifecycleManager.class.getName()::equals).isPresent();
+        return waitsForExit(main.getStackTrace());
+    }
+
+    static boolean waitsForExit(StackTraceElement... stack) {
+        return IntStream.range(1, stack.length)
+                .filter(i -> stack[i].getClassName().equals(ApplicationLifecycleManager.class.getName()))
+                .anyMatch(i -> stack[i].getMethodName().equals("waitForExit")
+                        || stack[i - 1].getMethodName().equals("awaitUninterruptibly"));
     }
 
     /**
