@@ -32,6 +32,13 @@ test('an instance without a supervisor is a problem only if it needs a restart',
     assert.equal(b, 'used: b uses the present values');
 });
 
+test('a member that is a job is a problem only if it needs a restart', () => {
+    const instances = [instance('a', { status: 'job', needsRestart: true }), instance('b', { status: 'job' })];
+    const [a, b] = lines({ instances });
+    assert.match(a, /^old: a needs a restart by hand.*waitForExit/);
+    assert.equal(b, 'used: b uses the present values');
+});
+
 test('an instance that is not ready or not known is never marked as good', () => {
     const instances = [instance('a', { ready: false }), instance('b', { status: 'silent' }), instance('c', { status: 'new' })];
     assert.deepEqual(lines({ instances }), ['open: a is not ready', 'unknown: b does not answer', 'unknown: c new']);

@@ -14,6 +14,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 
 import io.quarkiverse.raftconfig.runtime.boot.EmbeddedNode;
 import io.quarkiverse.raftconfig.runtime.boot.MappingValidator;
+import io.quarkiverse.raftconfig.runtime.boot.ProcessArguments;
 import io.quarkiverse.raftconfig.runtime.boot.StartSequence;
 import io.quarkiverse.raftconfig.runtime.boot.ThisProcess;
 import io.quarkiverse.raftconfig.runtime.checks.LocalValueChecks;
@@ -83,7 +84,7 @@ public class RaftConfigRecorder {
 
     /** Recorded at static init, for a packaged application. */
     public void offerTool(Supplier<String[]> commandLine) {
-        ToolCommand.readFrom(commandLine);
+        ProcessArguments.readFrom(commandLine);
     }
 
     /** Recorded at static init, for a packaged application. */

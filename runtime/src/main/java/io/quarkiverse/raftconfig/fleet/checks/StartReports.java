@@ -86,6 +86,11 @@ public final class StartReports {
         return members.values().stream().noneMatch(it -> it.isSilent);
     }
 
+    /** As {@link StartTable#lastGoodOfReplica}. */
+    public synchronized @Nullable InstanceStart lastGoodOfReplica(ApplicationBuild build) {
+        return table.lastGoodOfReplica(build);
+    }
+
     /** As {@link StartTable#earliestOfGroup}. */
     public synchronized @Nullable InstanceStart earliestOfGroup(ApplicationBuild build) {
         return table.earliestOfGroup(build);

@@ -42,7 +42,7 @@ public final class StartTable {
 
     private record Entry(InstanceStart start, long version, long addedAtMillis) {
         boolean isGood() {
-            return start.outcome() == Outcome.GOOD && !start.isOfJob();
+            return start.outcome() == Outcome.GOOD && start.isOfReplica();
         }
     }
 
@@ -75,7 +75,7 @@ public final class StartTable {
 
     /** A replica that fails again and again may never get far enough to show that it is one. */
     private static boolean isInSlotOfFailedReplica(InstanceStart start, NavigableMap<InstanceStart, Entry> starts) {
-        return start.isOfJob() && isFailure(start) && starts.values().stream().map(Entry::start)
+        return !start.isOfReplica() && isFailure(start) && starts.values().stream().map(Entry::start)
                 .anyMatch(it -> isFailure(it) && Objects.equals(it.origin(), start.asOfReplica().origin()));
     }
 
@@ -83,7 +83,7 @@ public final class StartTable {
         return start.outcome() == Outcome.FAILED || start.outcome() == Outcome.EXITED;
     }
 
-    /** It ends only the failures of jobs, because a job does not run what a replica runs. */
+    /** It does not end the failures of replicas, because a job does not run what a replica runs. */
     private static @Nullable InstanceStart lastGoodOfJob(NavigableMap<InstanceStart, Entry> starts) {
         return starts.descendingMap().values().stream().map(Entry::start)
                 .filter(it -> it.isOfJob() && it.outcome() == Outcome.GOOD).findFirst().orElse(null);
@@ -108,7 +108,13 @@ public final class StartTable {
                 .map(it -> it.getValue().lastKey()).toList();
     }
 
-    /** The last good start with the application and the profiles of {@code build}, or else their earliest start. */
+    /** The last good start of a replica with the application and the profiles of {@code build}. */
+    public @Nullable InstanceStart lastGoodOfReplica(ApplicationBuild build) {
+        NavigableMap<InstanceStart, Entry> starts = groups.get(new Group(build.application(), build.profiles()));
+        return starts == null ? null : goodOf(starts);
+    }
+
+    /** The last good start with the application and the profiles of {@code build}, even of a job, or else their earliest. */
     public @Nullable InstanceStart earliestOfGroup(ApplicationBuild build) {
         NavigableMap<InstanceStart, Entry> starts = groups.get(new Group(build.application(), build.profiles()));
         return starts == null ? null : Objects.requireNonNullElse(lastGoodOfJob(starts), starts.firstEntry().getValue().start);
@@ -149,8 +155,8 @@ public final class StartTable {
     private static FailedStarts withoutSettledJobs(NavigableMap<InstanceStart, Entry> starts, Stream<InstanceStart> failed) {
         InstanceStart ofJob = lastGoodOfJob(starts);
         List<InstanceStart> failures = failed
-                .filter(it -> !it.isOfJob() || ofJob == null || InstanceStart.ORDER.compare(it, ofJob) > 0).toList();
-        boolean areOfJobs = ofJob != null && failures.stream().allMatch(InstanceStart::isOfJob);
+                .filter(it -> it.isOfReplica() || ofJob == null || InstanceStart.ORDER.compare(it, ofJob) > 0).toList();
+        boolean areOfJobs = ofJob != null && failures.stream().noneMatch(InstanceStart::isOfReplica);
         return new FailedStarts(areOfJobs ? ofJob : goodOf(starts), failures);
     }
 

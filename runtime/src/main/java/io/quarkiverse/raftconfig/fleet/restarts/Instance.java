@@ -47,7 +47,7 @@ public record Instance(long process, String node, ApplicationBuild build, boolea
     public enum Health {
         /** Its node starts, stops, or lacks the revision. Its old values are not known. */
         UNKNOWN,
-        /** Its node is healthy, but a readiness or startup check of the application is down. */
+        /** Its node is healthy, but a readiness check of the application is down. */
         NOT_READY,
         READY,
         /** It has run for so long that a load balancer knows it. */
@@ -92,16 +92,23 @@ public record Instance(long process, String node, ApplicationBuild build, boolea
         return details == null ? null : details.origin();
     }
 
-    /** The properties that it uses, and that were different at its start; null if not all of them are known. */
-    @Nullable
-    List<String> changedSinceStart() {
-        return details == null || details.changed().size() >= InstanceDetails.NAMES_MAX || oldValues.size() >= NAMES_MAX ? null
-                : Stream.concat(oldValues.stream(), details.changed().stream()).toList();
+    /** False while its {@code run} method has not waited for the exit. */
+    public boolean isReplica() {
+        return details == null || details.origin().isReplica();
     }
 
-    /** False if a liveness check is down, so that its supervisor may end it at any moment. */
+    /** The properties that it uses, and that were different at its start, as far as it has listed them. */
+    List<String> changedSinceStart() {
+        return details == null ? oldValues : Stream.concat(oldValues.stream(), details.changed().stream()).toList();
+    }
+
+    boolean knowsAllChanges() {
+        return details != null && details.changed().size() < InstanceDetails.NAMES_MAX && oldValues.size() < NAMES_MAX;
+    }
+
+    /** False if its startup or liveness checks are not up, so that its supervisor may end it at any moment. */
     boolean isLive() {
-        return details == null || details.downChecks().isEmpty();
+        return details == null || (details.downChecks().isEmpty() && !details.hasOpenChecks());
     }
 
     public boolean isLeaving() {

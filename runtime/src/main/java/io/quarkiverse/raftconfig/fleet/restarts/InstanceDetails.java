@@ -7,14 +7,15 @@ import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
 /**
  * What shows whether the start of an instance was good, and with which values. Earlier versions don't answer this.
  *
- * @param probationMillis how long it must still run until its start is good
+ * @param probationMillis how long it must still run until its start is good, or until a liveness check that is down has failed
  * @param drainMillis how long it needs to leave the load balancer
  * @param changed the other properties that it uses, besides its old values, and that were different at its start
  * @param downChecks its liveness checks that are down
  * @param failedBeans its live beans that could not be created with the stored values
+ * @param hasOpenChecks whether a startup check has not been up yet, or its liveness checks have not answered
  */
 public record InstanceDetails(ProcessOrigin origin, long probationMillis, long drainMillis, List<String> changed,
-        List<String> downChecks, List<String> failedBeans) {
+        List<String> downChecks, List<String> failedBeans, boolean hasOpenChecks) {
 
     /** For each list. A full one may lack names. */
     public static final int NAMES_MAX = 20;

@@ -62,7 +62,7 @@ final class Probation {
     }
 
     boolean isHealthy(Instance instance) {
-        return instance.isAtLeast(Health.READY) && faults(instance).isEmpty();
+        return instance.isAtLeast(Health.READY) && instance.isLive() && faults(instance).isEmpty();
     }
 
     /** An earlier version only reports that with its start. */

@@ -61,11 +61,12 @@ public final class RestartCodec {
     private static void write(ByteWriter out, InstanceDetails details) {
         out.field(details.origin(), ApplicationCodec::write).i64(details.probationMillis()).i64(details.drainMillis())
                 .all(details.changed(), ByteWriter::string).all(details.downChecks(), ByteWriter::string)
-                .all(details.failedBeans(), ByteWriter::string);
+                .all(details.failedBeans(), ByteWriter::string).flag(details.hasOpenChecks());
     }
 
     private static InstanceDetails details(ByteReader in) {
-        return new InstanceDetails(ApplicationCodec.origin(in), in.natural(), in.natural(), texts(in), texts(in), texts(in));
+        return new InstanceDetails(ApplicationCodec.origin(in), in.natural(), in.natural(), texts(in), texts(in), texts(in),
+                in.flag());
     }
 
     private static List<String> texts(ByteReader in) {
@@ -105,12 +106,13 @@ public final class RestartCodec {
 
     private static void write(ByteWriter out, Away away) {
         out.i64(away.process()).i64(away.claim()).string(away.node()).field(away.build(), ApplicationCodec::write)
-                .optional(away.origin(), ApplicationCodec::write).flag(away.isWriteOnlySuspect()).i64(away.sinceMillis());
+                .optional(away.origin(), ApplicationCodec::write).flag(away.isWriteOnlySuspect())
+                .all(away.untriedNames(), ByteWriter::string).i64(away.sinceMillis());
     }
 
     private static Away away(ByteReader in) {
         return new Away(in.i64(), in.natural(), ApplicationCodec.text(in), ApplicationCodec.build(in),
-                in.optional(ApplicationCodec::origin), in.flag(), in.natural());
+                in.optional(ApplicationCodec::origin), in.flag(), texts(in), in.natural());
     }
 
     /** Null unless {@link #text} has made {@code text}. */

@@ -30,9 +30,18 @@ public record RestartGroup(String application, long revision, Members members, L
     public record Members(String self, SortedSet<String> all, SortedSet<String> voters, boolean isSteady) {
     }
 
-    /** The instances of the application. */
+    /** The instances of the application. A member counts even if it is a job, because the store needs it. */
     public List<Instance> instances() {
-        return answers.stream().filter(it -> it.build().application().equals(application)).toList();
+        return ofApplication().filter(it -> it.isMember() || it.isReplica()).toList();
+    }
+
+    /** The followers that may still turn out to be replicas. */
+    List<Instance> undecided() {
+        return ofApplication().filter(it -> !it.isMember() && !it.isReplica()).toList();
+    }
+
+    private Stream<Instance> ofApplication() {
+        return answers.stream().filter(it -> it.build().application().equals(application));
     }
 
     List<Instance> select(Predicate<Instance> which) {
@@ -74,7 +83,7 @@ public record RestartGroup(String application, long revision, Members members, L
     List<String> unknown() {
         boolean runsOnMembers = !select(Instance::isMember).isEmpty();
         Stream<String> starting = answers.stream()
-                .filter(it -> (runsOnMembers && it.isMember()) || it.build().application().equals(application))
+                .filter(it -> it.isMember() ? runsOnMembers : it.isReplica() && it.build().application().equals(application))
                 .filter(it -> it.health() == Health.UNKNOWN && it.support() != Support.EARLIER_VERSION).map(Instance::node);
         return Stream.concat(starting, runsOnMembers ? missingMembers().stream() : Stream.empty()).toList();
     }
@@ -96,7 +105,10 @@ public record RestartGroup(String application, long revision, Members members, L
     @Nullable
     String whyByHand(Instance instance) {
         List<Instance> others = othersLike(instance);
-        if (instance.support() == Support.UNSUPERVISED) {
+        if (!instance.isReplica()) {
+            return "the run method of its QuarkusApplication has not called Quarkus.waitForExit(), so it counts as a job. "
+                    + "Call that method if the process may be ended at any time";
+        } else if (instance.support() == Support.UNSUPERVISED) {
             return "quarkus.raft-config.restart.supervised is not true, or the service runs in dev mode. "
                     + "Set it if something starts the process again when "
                     + "it ends";

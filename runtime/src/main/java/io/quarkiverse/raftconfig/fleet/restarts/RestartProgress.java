@@ -37,12 +37,13 @@ public record RestartProgress(String cluster, long revision, @Nullable Before be
      *
      * @param origin null for an earlier version
      * @param isWriteOnlySuspect as {@link StartEvidence#isWriteOnlySuspect}, when it last answered
+     * @param untriedNames as {@link StartEvidence#untriedNames}, at the same time
      */
     public record Away(long process, long claim, String node, ApplicationBuild build, @Nullable ProcessOrigin origin,
-            boolean isWriteOnlySuspect, long sinceMillis) {
+            boolean isWriteOnlySuspect, List<String> untriedNames, long sinceMillis) {
 
-        Away judged(boolean isOnlySuspect) {
-            return new Away(process, claim, node, build, origin, isOnlySuspect, sinceMillis);
+        Away judged(boolean isOnlySuspect, List<String> untried) {
+            return new Away(process, claim, node, build, origin, isOnlySuspect, untried, sinceMillis);
         }
 
         boolean hasSlotOf(@Nullable ProcessOrigin other) {
@@ -65,7 +66,7 @@ public record RestartProgress(String cluster, long revision, @Nullable Before be
             noted.removeIf(it -> it.process == instance.process() && (!instance.isLeaving() || it.claim != instance.claim()));
             if (instance.isLeaving() && noted.stream().noneMatch(it -> it.process == instance.process())) {
                 noted.add(new Away(instance.process(), instance.claim(), instance.node(), instance.build(), instance.origin(),
-                        false, now));
+                        false, List.of(), now));
             }
         }
         return new RestartProgress(cluster, revision, before, updated, noted, first, progressAtMillis);

@@ -71,7 +71,7 @@ public final class RestartRules {
         this.returned = returned(seen);
         List<Away> away = seen.away().stream().filter(it -> !returned.contains(it)).map(this::judged).toList();
         Away first = ended.stream().filter(it -> !probation.isPassedFor(it.build(), it.origin())).findFirst().orElse(null);
-        boolean hasAdvanced = !returned.isEmpty() || (first == null && seen.first() != null);
+        boolean hasAdvanced = !returned.isEmpty() || (first == null && seen.first() != null) || awaitsLiveness(away);
         this.progress = new RestartProgress(seen.cluster(), seen.revision(), before,
                 earlier.away().isEmpty() || away.isEmpty() ? updated() : seen.updated() + returned.size(), away, first,
                 hasAdvanced ? now : seen.progressAtMillis());
@@ -96,7 +96,15 @@ public final class RestartRules {
     private Away judged(Away away) {
         return group
                 .select(it -> it.process() == away.process() && it.isAtLeast(Health.NOT_READY) && it.stage() != Stage.EXITING)
-                .stream().findFirst().map(it -> away.judged(evidence.isWriteOnlySuspect(it))).orElse(away);
+                .stream().findFirst()
+                .map(it -> away.judged(evidence.isWriteOnlySuspect(it), evidence.untriedNames(it))).orElse(away);
+    }
+
+    /** The deadline pauses while a new process may still become live. The pause has a limit, because a check may flap. */
+    private boolean awaitsLiveness(List<Away> away) {
+        long patienceMillis = LivenessHistory.patienceMillis(terms.goodStartMillis());
+        return away.stream().anyMatch(it -> now - it.sinceMillis() <= patienceMillis)
+                && probation.unhealthy().stream().anyMatch(it -> !it.isLive() && !probation.hasLasted(it));
     }
 
     private int updated() {
@@ -187,7 +195,7 @@ public final class RestartRules {
                 .toList();
         if (candidates.isEmpty()) {
             String unproven = unproven();
-            return unproven == null ? finish() : waitBecause(unproven);
+            return unproven == null ? finishUnlessUndecided() : waitBecause(unproven);
         }
         InstanceStart failure = earlierFailure(candidates.getFirst());
         if (failure != null) {
@@ -235,7 +243,7 @@ public final class RestartRules {
 
     /** An instance that is not healthy goes first. The caller's connection may end with its member. */
     private Comparator<Instance> order() {
-        return Comparator.<Instance, Boolean> comparing(probation::isHealthy)
+        return Comparator.<Instance, Boolean> comparing(it -> it.isAtLeast(Health.READY)).thenComparing(probation::isHealthy)
                 .thenComparing(it -> it.isMember() && it.node().equals(group.members().self()))
                 .thenComparing(Instance::node, Comparator.reverseOrder()).thenComparingLong(Instance::process);
     }
@@ -330,6 +338,15 @@ public final class RestartRules {
     /** The caller must already have what is known about the first instance, because the response to this step may be lost. */
     private boolean mayExit(Instance drained) {
         return probation.isPassedFor(drained) || (unproven() == null && earlier.away().containsAll(progress.away()));
+    }
+
+    /** A process that has started with other values needs a restart too, if it turns out to be a replica. */
+    private RestartStep finishUnlessUndecided() {
+        List<String> undecided = group.undecided().stream()
+                .filter(it -> !store.differingFrom(it.startRevision(), it.build()).isEmpty())
+                .map(Instance::node).toList();
+        return undecided.isEmpty() ? finish()
+                : waitBecause("it is not known yet whether these are jobs: " + RestartGroup.listed(undecided));
     }
 
     private RestartStep finish() {

@@ -1,6 +1,7 @@
 package io.quarkiverse.raftconfig.fleet.restarts;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -14,8 +15,9 @@ import io.quarkiverse.raftconfig.fleet.restarts.RestartProgress.Away;
 import io.quarkiverse.raftconfig.properties.name.ParsedName;
 
 /**
- * What the failed starts of replicas say about the values of a restart. Each of them stops or delays it. But only one is
- * evidence against the write: that of an instance which has run well without this write, and with all other values.
+ * What the failed starts say about the values of a restart. Each of them stops or delays it, unless it is known to be that of a
+ * job. But only one is evidence against the write: that of an instance which has run well without this write, and with all
+ * other values.
  */
 final class StartEvidence {
 
@@ -32,7 +34,8 @@ final class StartEvidence {
         this.probation = probation;
         this.failures = store.failedStarts().stream()
                 .filter(it -> it.build().application().equals(group.application()))
-                .filter(it -> !it.isOfJob() || ended.stream().anyMatch(away -> away.hasSlotOf(it.origin()))).toList();
+                .map(it -> ended.stream().anyMatch(away -> away.hasSlotOf(it.origin())) ? it.asOfReplica() : it)
+                .filter(it -> !it.isOfJob()).toList();
     }
 
     /** A start that has failed with the values of the restart, or with later ones; null if there is none. */
@@ -64,21 +67,29 @@ final class StartEvidence {
      * it would get has had a good start somewhere.
      */
     boolean isWriteOnlySuspect(Instance instance) {
-        InstanceDetails details = instance.details();
-        if (details == null || !probation.isHealthy(instance)) {
-            return false;
-        }
-        List<Instance> proven = group.select(it -> it.build().equals(instance.build())
-                && Probation.isSameRelease(it.origin(), instance.origin()) && probation.isHealthy(it)
-                && (it.process() == instance.process() || probation.hasLasted(it)));
         Set<String> written = store.writtenIn(group.revision(), instance.build());
-        return proven.stream().map(Instance::changedSinceStart).anyMatch(it -> it != null && written.containsAll(it));
+        return instance.details() != null && probation.isHealthy(instance) && provenLike(instance)
+                .anyMatch(it -> it.knowsAllChanges() && written.containsAll(it.changedSinceStart()));
+    }
+
+    /** The properties besides those of the write with whose values {@code instance} would be the first to start. */
+    List<String> untriedNames(Instance instance) {
+        Set<String> written = store.writtenIn(group.revision(), instance.build());
+        return provenLike(instance)
+                .map(it -> it.changedSinceStart().stream().filter(name -> !written.contains(name))
+                        .limit(InstanceDetails.NAMES_MAX).toList())
+                .min(Comparator.comparingInt(List::size)).orElse(List.of());
+    }
+
+    private Stream<Instance> provenLike(Instance instance) {
+        return group.select(it -> it.details() != null && it.build().equals(instance.build())
+                && Probation.isSameRelease(it.origin(), instance.origin()) && probation.isHealthy(it)
+                && (it.process() == instance.process() || probation.hasLasted(it))).stream();
     }
 
     /**
      * Whether {@code failure} is evidence against the write. If the write repeats the values of an earlier failure, the
-     * instance
-     * has come back without them since.
+     * instance has come back without them since.
      */
     boolean blamesWrite(InstanceStart failure, @Nullable Away first) {
         ProcessOrigin origin = failure.origin();

@@ -6,16 +6,18 @@ import java.util.stream.Stream;
 /**
  * The results of the application's own health checks, outside of a trial.
  *
- * @param isReady whether its checks for startup and readiness are up
- * @param downChecks the names of its liveness checks that are down. Empty while a startup check is down
+ * @param isReady whether its readiness checks are up, so that a load balancer may send it requests
+ * @param downChecks the names of its liveness checks that are down
+ * @param hasOpenChecks whether a startup check has not been up yet, or the liveness checks have not answered
  */
-public record CheckedHealth(boolean isReady, List<String> downChecks) {
+public record CheckedHealth(boolean isReady, List<String> downChecks, boolean hasOpenChecks) {
 
-    public static final CheckedHealth UP = new CheckedHealth(true, List.of());
-    public static final CheckedHealth NOT_READY = new CheckedHealth(false, List.of());
+    public static final CheckedHealth UP = new CheckedHealth(true, List.of(), false);
+    public static final CheckedHealth NOT_READY = new CheckedHealth(false, List.of(), false);
 
     public CheckedHealth and(CheckedHealth other) {
         return new CheckedHealth(isReady && other.isReady,
-                Stream.concat(downChecks.stream(), other.downChecks.stream()).toList());
+                Stream.concat(downChecks.stream(), other.downChecks.stream()).toList(),
+                hasOpenChecks || other.hasOpenChecks);
     }
 }

@@ -19,6 +19,7 @@ import io.quarkiverse.raftconfig.fleet.Fleet;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart.Outcome;
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
 import io.quarkiverse.raftconfig.fleet.checks.model.StartInputs;
 import io.quarkiverse.raftconfig.raft.NodeId;
 import io.quarkiverse.raftconfig.runtime.settings.ValidatedSettings;
@@ -29,6 +30,8 @@ import io.quarkus.runtime.init.InitializationTaskRecorder;
 final class StartReporter {
     /** How the JDK names the thread that handles a signal. That thread runs until the process ends. */
     private static final Pattern SIGNAL_HANDLER = Pattern.compile("SIG[A-Z]+ handler");
+    /** While a liveness check is down, it runs so often in the time of a good start. */
+    private static final int SAMPLES = 6;
 
     private final Fleet fleet;
     private final boolean isReported;
@@ -38,6 +41,7 @@ final class StartReporter {
     private final String givenName;
     /** Null if this start is not reported, or if its final outcome has been reported. */
     private @Nullable InstanceStart open;
+    private @Nullable InstanceStart reported;
     private CompletionStage<Void> sent = CompletableFuture.completedFuture(null);
 
     /** @param inputs what may have made the start fail; gives null before the config source exists */
@@ -56,8 +60,8 @@ final class StartReporter {
     }
 
     /** @param revision of the values that the application reads first */
-    synchronized void begin(ApplicationBuild build, long revision, boolean isInitJob) {
-        process.begins(givenName, isInitJob);
+    synchronized void begin(ApplicationBuild build, long revision, ProcessOrigin.Role role) {
+        process.begins(givenName, role);
         if (isReported) {
             open = new InstanceStart(new SecureRandom().nextLong(), build, fleet.node().status().nodeName(), revision,
                     fleet.node().clock().wallClockMillis(), 0, Outcome.OPEN);
@@ -67,21 +71,22 @@ final class StartReporter {
 
     /** Called by the main thread, when the observers of the start have run. */
     void started() {
-        // The second report lets the source know what it has lost if the process is killed.
-        process.observersHaveRun(this::judgeLater, process.isCommand() ? this::reportAgain : () -> {
-        });
+        process.observersHaveRun(() -> judgeAfter(fleet.node().limits().goodStart()), this::reportRole);
     }
 
-    private synchronized void reportAgain() {
-        if (open != null) {
-            report(open.outcome());
+    /**
+     * The source must know what it has lost if the process is killed. And a good start may turn out to be that of a replica.
+     */
+    private synchronized void reportRole() {
+        if (reported != null) {
+            send(reported);
         }
     }
 
-    private synchronized void judgeLater() {
+    private synchronized void judgeAfter(Duration delay) {
         if (open != null) {
-            later.accept(fleet.node().limits().goodStart(), () -> {
-                // A check that fails to answer is no evidence.
+            later.accept(delay, () -> {
+                // A check that fails to answer does not count as down.
                 var _ = CompletableFuture.completedFuture(process)
                         .thenAcceptAsync(ThisProcess::checkHealth, fleet.node().workers())
                         .whenComplete((checked, failure) -> judge());
@@ -89,41 +94,47 @@ final class StartReporter {
         }
     }
 
-    /** A process that is not live has failed, but may still recover. */
+    /** A process whose liveness check stays down has failed, but may still recover. */
     private synchronized void judge() {
-        if (open != null && process.wasLive()) {
+        if (!process.liveness().isDown()) {
             report(Outcome.GOOD);
-        } else if (open != null) {
+            return;
+        }
+        if (open != null && open.outcome() == Outcome.OPEN && process.liveness().hasFailed()) {
             InstanceStart failed = open.with(Outcome.FAILED);
             report(Outcome.FAILED);
             open = failed;
-            judgeLater();
         }
+        judgeAfter(fleet.node().limits().goodStart().dividedBy(SAMPLES));
     }
 
     /**
      * Quarkus begins to stop the application. The outcome is reported now, because a slow stop may end with a kill. A signal is
-     * no failure, unless it comes because the process is not live.
+     * not a failure, unless it comes because the process is not live.
      */
     synchronized void applicationStops() {
+        if (process.hasRunObservers()) {
+            // A short run method may have returned before the next poll.
+            process.hasStarted();
+        }
         if (open != null) {
-            report(endsByItself() ? outcomeOfExit() : process.wasLive() ? Outcome.STOPPED : Outcome.FAILED);
+            report(endsByItself() ? outcomeOfExit() : process.liveness().staysDown() ? Outcome.FAILED : Outcome.STOPPED);
         }
     }
 
-    /** The process is about to end because a restart was asked for. That is no failure, however young it is. */
+    /** The process is about to end because a restart was asked for. That is not a failure, however young it is. */
     void stopsOnPurpose() {
         report(Outcome.STOPPED);
     }
 
-    /** A command is meant to end. If it has called {@code System.exit}, its exit code is not known. */
+    /** Only a job is meant to end. If it has called {@code System.exit}, its exit code is not known. */
     private Outcome outcomeOfExit() {
         if (!process.hasRunObservers()) {
             return Outcome.FAILED;
-        } else if (!process.isCommand() || ApplicationLifecycleManager.getExitCode() != 0) {
+        } else if (process.origin().isReplica() || ApplicationLifecycleManager.getExitCode() != 0) {
             return Outcome.EXITED;
         } else if (ApplicationLifecycleManager.isVmShuttingDown()) {
-            return process.origin().isJob() ? Outcome.STOPPED : Outcome.EXITED;
+            return Outcome.STOPPED;
         }
         return QuarkusLifecycle.hasCommandSucceeded() ? Outcome.GOOD : Outcome.EXITED;
     }
@@ -153,10 +164,14 @@ final class StartReporter {
                 return;
             }
             boolean hasFailed = outcome == Outcome.FAILED || outcome == Outcome.EXITED;
-            InstanceStart report = start.with(outcome).withInputs(hasFailed ? inputs.get() : null)
-                    .withOrigin(process.origin());
-            NodeEventLoop.unlessStopped(() -> sent = fleet.reportStart(report));
+            send(start.with(outcome).withInputs(hasFailed ? inputs.get() : null));
         }
+    }
+
+    private synchronized void send(InstanceStart start) {
+        InstanceStart report = start.withOrigin(process.origin());
+        reported = report;
+        NodeEventLoop.unlessStopped(() -> sent = fleet.reportStart(report));
     }
 
     /**

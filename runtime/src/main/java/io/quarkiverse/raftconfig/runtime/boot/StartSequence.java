@@ -175,7 +175,7 @@ public final class StartSequence {
         SourceParts parts = new SourceParts(schema, builderSettings, reads, state, source, attempt,
                 ArcBeans.classesOfExisting(),
                 new SecretLogFilter(new ReadableSecrets(node, state, first.revision())::find, attempt::isOpen));
-        reporter.begin(setup.build(), first.revision(), setup.isInitJob());
+        reporter.begin(setup.build(), first.revision(), ThisProcess.firstRole(setup.isInitJob()));
         // Before any extension connects with a wrong password.
         UnreadableSecrets secrets = unreadableSecrets(parts, setup.profiles(), context::getValue, context::iterateNames);
         boolean canBeProbed = StartReadiness.canBeProbed(context);

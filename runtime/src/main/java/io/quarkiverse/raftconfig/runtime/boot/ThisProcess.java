@@ -5,7 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
 import jakarta.enterprise.inject.Any;
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 import io.quarkiverse.raftconfig.cluster.node.Node;
 import io.quarkiverse.raftconfig.compat.QuarkusLifecycle;
 import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin.Role;
+import io.quarkiverse.raftconfig.fleet.restarts.LivenessHistory;
 import io.quarkiverse.raftconfig.fleet.trials.CheckedHealth;
 import io.quarkiverse.raftconfig.runtime.checks.ProcessLife;
 import io.quarkus.arc.Arc;
@@ -23,45 +27,55 @@ import io.quarkus.runtime.QuarkusApplication;
 
 /**
  * Watches the start of this process, to learn when its ports are open, and whether it is a replica or a job. A process with a
- * {@link QuarkusApplication} counts as a job until its {@code run} method waits for the exit. Thread-safe.
+ * {@link QuarkusApplication} is undecided until its {@code run} method begins, and then a job until that waits for the exit.
+ * Thread-safe.
  */
 public final class ThisProcess implements ProcessLife {
 
     private static final Duration POLL = Duration.ofMillis(100);
+    /** After the time of a good start, because a job may run for hours. */
+    private static final Duration LATE_POLL = Duration.ofSeconds(1);
 
     /** Set by the build of a packaged application. */
     private static volatile long release;
 
     private final Node node;
     private final BiConsumer<Duration, Runnable> later;
+    private final LivenessHistory liveness;
+    private final AtomicReference<Role> role = new AtomicReference<>(Role.REPLICA);
     private volatile long slot;
-    private volatile boolean isCommand;
-    private volatile boolean isJob;
     /** Null before the observers of the start have run. */
     private volatile @Nullable Thread main;
     private volatile @Nullable Long openedAtMillis;
-    private volatile boolean wasLive = true;
 
     ThisProcess(Node node, BiConsumer<Duration, Runnable> later) {
         this.node = node;
         this.later = later;
+        this.liveness = new LivenessHistory(node.limits().goodStart().toMillis());
     }
 
     public static void hasRelease(long checksum) {
         release = checksum;
     }
 
-    /**
-     * @param givenName of the node; empty if it is another one at each start
-     * @param isInitJob whether it has {@code quarkus.init-and-exit}
-     */
-    void begins(String givenName, boolean isInitJob) {
+    /** @param isInitJob whether it has {@code quarkus.init-and-exit} */
+    static Role firstRole(boolean isInitJob) {
+        if (isInitJob) {
+            return Role.JOB;
+        }
         ArcContainer beans = Arc.container();
-        isCommand = beans != null && !beans.beanManager().getBeans(QuarkusApplication.class, Any.Literal.INSTANCE).isEmpty();
-        isJob = isInitJob || isCommand;
-        // Without the options of the JVM, which may have secrets.
+        boolean hasRunMethod = beans != null
+                && !beans.beanManager().getBeans(QuarkusApplication.class, Any.Literal.INSTANCE).isEmpty();
+        return hasRunMethod ? Role.UNDECIDED : Role.REPLICA;
+    }
+
+    /** @param givenName of the node; empty if it is another one at each start */
+    void begins(String givenName, Role first) {
+        role.set(first);
+        // Without the options of the JVM, which may have secrets. A native executable may lack the command.
         String place = String.join("\n", givenName, hostName(), System.getProperty("user.dir"),
-                System.getProperty("sun.java.command", ""), String.valueOf(isInitJob));
+                System.getProperty("sun.java.command", ""), String.join("\n", ProcessArguments.get()),
+                String.valueOf(first == Role.JOB));
         slot = UUID.nameUUIDFromBytes(place.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
     }
 
@@ -78,14 +92,23 @@ public final class ThisProcess implements ProcessLife {
      * Called by the main thread, when the observers of the start have run.
      *
      * @param onOpen runs when the ports are open
-     * @param onReplica runs if the process shows during the time of a good start that it is no job
+     * @param onRole runs when the process has got another role
      */
-    void observersHaveRun(Runnable onOpen, Runnable onReplica) {
+    void observersHaveRun(Runnable onOpen, Runnable onRole) {
         main = Thread.currentThread();
         awaitPorts(() -> {
             onOpen.run();
-            awaitReplica(onReplica);
+            if (role.get() != Role.REPLICA) {
+                hasStarted();
+                onRole.run();
+                awaitReplica(onRole);
+            }
         });
+    }
+
+    /** Quarkus has completed the start, and calls the {@code run} method next. */
+    void hasStarted() {
+        role.compareAndSet(Role.UNDECIDED, Role.JOB);
     }
 
     private void awaitPorts(Runnable then) {
@@ -98,20 +121,35 @@ public final class ThisProcess implements ProcessLife {
     }
 
     private void awaitReplica(Runnable then) {
-        if (!origin().isJob()) {
+        if (origin().isReplica()) {
             then.run();
-        } else if (uptimeMillis() < node.limits().goodStart().toMillis()) {
-            later.accept(POLL, () -> awaitReplica(then));
+        } else {
+            later.accept(mayBecomeReplica() ? POLL : LATE_POLL, () -> awaitReplica(then));
         }
     }
 
     @Override
     public ProcessOrigin origin() {
         Thread thread = main;
-        if (isJob && thread != null && QuarkusLifecycle.waitsForExit(thread)) {
-            isJob = false;
+        if (role.get() != Role.REPLICA && thread != null && QuarkusLifecycle.waitsForExit(thread)) {
+            role.set(Role.REPLICA);
         }
-        return new ProcessOrigin(slot, release, isJob);
+        return new ProcessOrigin(slot, release, Objects.requireNonNull(role.get()));
+    }
+
+    @Override
+    public boolean mayBecomeReplica() {
+        long uptime = uptimeMillis();
+        return switch (origin().role()) {
+            case UNDECIDED -> true;
+            case JOB -> uptime >= 0 && uptime < node.limits().goodStart().toMillis();
+            case REPLICA -> false;
+        };
+    }
+
+    @Override
+    public long probationMillis() {
+        return liveness.probationMillis(Math.max(0, uptimeMillis()));
     }
 
     @Override
@@ -123,17 +161,15 @@ public final class ThisProcess implements ProcessLife {
     @Override
     public CheckedHealth checkHealth() {
         CheckedHealth health = ArcBeans.checkHealth();
-        wasLive = health.downChecks().isEmpty();
+        if (!health.hasOpenChecks()) {
+            liveness.add(node.clock().nowMillis(), health.downChecks().isEmpty());
+        }
         return health;
     }
 
-    /** False if the last {@link #checkHealth} has found a liveness check down. */
-    boolean wasLive() {
-        return wasLive;
-    }
-
-    boolean isCommand() {
-        return isCommand;
+    /** The results of {@link #checkHealth}. */
+    LivenessHistory liveness() {
+        return liveness;
     }
 
     boolean hasRunObservers() {

@@ -68,13 +68,15 @@ public final class LocalRestart {
 
     /** See {@link io.quarkiverse.raftconfig.fleet.checks.QueryableApplication#answer(FeedRequest.RollCall, long)}. */
     CompletionStage<List<Instance>> answer(FeedRequest.RollCall call, long timeoutMillis) {
-        // A job is no instance. But a member must answer in any case, because the restart of another one depends on it.
-        if (node.isFollower() && (!call.application().equals(application.build().application()) || life.origin().isJob())) {
+        boolean isUndecided = life.mayBecomeReplica();
+        boolean isJob = !isUndecided && !life.origin().isReplica();
+        // A job is not an instance. But a member must answer in any case, because the restart of another one depends on it.
+        if (node.isFollower() && (!call.application().equals(application.build().application()) || isJob)) {
             return CompletableFuture.completedFuture(List.of());
         }
         call.orders().stream().filter(it -> it.process() == process).forEach(order -> obey(order, call));
         // An order is answered at once, because its sender only needs the stage.
-        if (life.uptimeMillis() < 0 || !call.orders().isEmpty()) {
+        if (life.uptimeMillis() < 0 || isUndecided || !call.orders().isEmpty()) {
             return CompletableFuture.completedFuture(List.of(instance(Condition.UNKNOWN)));
         }
         return node.awaitRevision(call.revision(), timeoutMillis)
@@ -85,17 +87,16 @@ public final class LocalRestart {
                 .handle((found, failure) -> List.of(instance(failure == null ? found : Condition.UNKNOWN)));
     }
 
-    private record Condition(Health health, Set<String> oldValues, List<String> changed, List<String> downChecks,
+    private record Condition(Health health, Set<String> oldValues, List<String> changed, CheckedHealth checked,
             List<String> failedBeans) {
-        static final Condition UNKNOWN = new Condition(Health.UNKNOWN, Set.of(), List.of(), List.of(), List.of());
+        static final Condition UNKNOWN = new Condition(Health.UNKNOWN, Set.of(), List.of(), CheckedHealth.NOT_READY, List.of());
     }
 
     private Condition condition(CheckedHealth checked) {
         Set<String> oldValues = application.oldValues().get();
         List<String> changed = application.changed().get().filter(it -> !oldValues.contains(it))
                 .limit(InstanceDetails.NAMES_MAX).toList();
-        return new Condition(health(checked.isReady()), oldValues, changed, checked.downChecks(),
-                application.failedBeans().get());
+        return new Condition(health(checked.isReady()), oldValues, changed, checked, application.failedBeans().get());
     }
 
     /**
@@ -137,9 +138,8 @@ public final class LocalRestart {
     }
 
     private Instance instance(Condition condition) {
-        long probationMillis = Math.max(0, node.limits().goodStart().toMillis() - Math.max(0, life.uptimeMillis()));
-        var details = new InstanceDetails(life.origin(), probationMillis, application.drainTime().toMillis(),
-                condition.changed, condition.downChecks, condition.failedBeans);
+        var details = new InstanceDetails(life.origin(), life.probationMillis(), application.drainTime().toMillis(),
+                condition.changed, condition.checked.downChecks(), condition.failedBeans, condition.checked.hasOpenChecks());
         Departure.Position position = departure.position(now());
         return new Instance(process, node.status().nodeName(), application.build(), !node.isFollower(), support(),
                 condition.health, application.startRevision(), List.copyOf(condition.oldValues), position.stage(),
@@ -148,7 +148,7 @@ public final class LocalRestart {
 
     /** A job may have inherited the setting, but its work would be lost. */
     private Support support() {
-        return application.support() == Support.SUPERVISED && life.origin().isJob() ? Support.UNSUPERVISED
+        return application.support() == Support.SUPERVISED && !life.origin().isReplica() ? Support.UNSUPERVISED
                 : application.support();
     }
 

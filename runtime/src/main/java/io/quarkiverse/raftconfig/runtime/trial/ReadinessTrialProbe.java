@@ -17,6 +17,7 @@ import io.quarkus.arc.Arc;
 import io.quarkus.arc.ManagedContext;
 import io.smallrye.health.SmallRyeHealth;
 import io.smallrye.health.SmallRyeHealthReporter;
+import io.smallrye.mutiny.TimeoutException;
 import io.smallrye.mutiny.Uni;
 
 /** Runs the application's checks for readiness, liveness and the health group {@code trial} during a trial. */
@@ -32,6 +33,7 @@ public class ReadinessTrialProbe implements TrialHealthProbe {
     private final Duration readinessTimeout;
     /** The checks for trials, as of the last call. */
     private List<String> own = List.of();
+    private volatile boolean hasStarted;
 
     ReadinessTrialProbe(SmallRyeHealthReporter reporter, TimeLimits limits) {
         this.reporter = reporter;
@@ -62,13 +64,23 @@ public class ReadinessTrialProbe implements TrialHealthProbe {
         ManagedContext context = Arc.container().requestContext();
         context.activate();
         try {
-            // As in Kubernetes, the other checks count only after those of the startup.
-            if (!down(reporter.getStartupAsync()).isEmpty()) {
-                return CheckedHealth.NOT_READY;
-            }
-            return new CheckedHealth(down(reporter.getReadinessAsync()).isEmpty(), down(reporter.getLivenessAsync()));
+            return runChecks();
         } finally {
             context.terminate();
+        }
+    }
+
+    /** As in Kubernetes, the startup checks count only until they are up, and the liveness checks only after that. */
+    CheckedHealth runChecks() {
+        boolean isReady = down(reporter.getReadinessAsync()).isEmpty();
+        try {
+            if (!hasStarted && !down(reporter.getStartupAsync()).isEmpty()) {
+                return new CheckedHealth(isReady, List.of(), true);
+            }
+            hasStarted = true;
+            return new CheckedHealth(isReady, down(reporter.getLivenessAsync()), false);
+        } catch (TimeoutException e) {
+            return new CheckedHealth(isReady, List.of(), true);
         }
     }
 

@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
 import io.quarkiverse.raftconfig.fleet.checks.model.OutdatedInstances;
 import io.quarkiverse.raftconfig.fleet.checks.model.OverriddenNames;
 import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin.Role;
 import io.quarkiverse.raftconfig.fleet.checks.model.PropertyCheckResult;
 import io.quarkiverse.raftconfig.fleet.checks.model.PropertyUsage;
 import io.quarkiverse.raftconfig.fleet.checks.model.ReplacedValue;
@@ -146,17 +147,17 @@ public final class GoldenFrames {
         golden.put(new FeedFrame.Ask(8, 9, new FeedRequest.RollCall("a", 7, List.of(new ExitOrder(5, 1, ExitOrder.Kind.EXIT)))),
                 "00 01 04 00000033 0000000000000008 0000000000000009 05 00000001 61 0000000000000007 "
                         + "00000001 0000000000000005 0000000000000001 02");
-        ProcessOrigin origin = new ProcessOrigin(2, 3, true);
+        ProcessOrigin origin = new ProcessOrigin(2, 3, Role.JOB);
         golden.put(new FeedFrame.Starts(start.withOrigin(origin), List.of()),
                 "00 04 0f 0000004c 01 ffffffffffffffff 00000001 61 00000001 31 00000001 6e 0000000000000007 "
                         + "0000000000000008 0000000000000002 00 00000000 00 00000000 01 0000000000000002 0000000000000003 01");
         golden.put(new FeedFrame.Answer(8, new FeedResponse.Present(List.of(new Instance(5, "n", new ApplicationBuild("a", "s"),
                 true, Instance.Support.PINNED, Instance.Health.NOT_READY, 7, List.of("x"), Departure.Stage.DRAINED, 1,
-                new InstanceDetails(origin, 4, 6, List.of("y"), List.of("c"), List.of("b")))))),
-                "00 02 08 0000007e 0000000000000008 06 00000001 0000000000000005 00000001 6e 00000001 61 00000001 73 "
+                new InstanceDetails(origin, 4, 6, List.of("y"), List.of("c"), List.of("b"), true))))),
+                "00 02 08 0000007f 0000000000000008 06 00000001 0000000000000005 00000001 6e 00000001 61 00000001 73 "
                         + "01 02 01 0000000000000007 00000001 00000001 78 03 0000000000000001 "
                         + "01 0000000000000002 0000000000000003 01 0000000000000004 0000000000000006 "
-                        + "00000001 00000001 79 00000001 00000001 63 00000001 00000001 62");
+                        + "00000001 00000001 79 00000001 00000001 63 00000001 00000001 62 01");
         golden.put(new FeedFrame.Answer(8, new FeedResponse.Present(List.of(new Instance(5, "n", new ApplicationBuild("a", "s"),
                 true, Instance.Support.PINNED, Instance.Health.NOT_READY, 7, List.of("x"), Departure.Stage.DRAINED, 1, null)))),
                 "00 01 08 00000041 0000000000000008 06 00000001 0000000000000005 00000001 6e 00000001 61 00000001 73 "

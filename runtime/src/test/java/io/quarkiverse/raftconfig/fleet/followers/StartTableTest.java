@@ -21,6 +21,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.FailedStarts;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart.Outcome;
 import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin.Role;
 
 /** Which starts count as failed, and what ends that. */
 class StartTableTest {
@@ -61,18 +62,37 @@ class StartTableTest {
     @Test
     void theGoodStartOfAJobEndsOnlyTheFailuresOfJobs() {
         InstanceStart good = add(ORDERS, 19, GOOD);
-        addOf(new ProcessOrigin(1, 1, true), EXITED);
-        InstanceStart ofReplica = addOf(new ProcessOrigin(2, 1, false), FAILED);
+        addOf(new ProcessOrigin(1, 1, Role.JOB), EXITED);
+        InstanceStart ofReplica = addOf(new ProcessOrigin(2, 1, Role.REPLICA), FAILED);
 
-        addOf(new ProcessOrigin(1, 1, true), GOOD);
+        addOf(new ProcessOrigin(1, 1, Role.JOB), GOOD);
 
         assertThat(table.failures(0, true)).containsExactly(new FailedStarts(good, List.of(ofReplica)));
     }
 
     @Test
+    void theGoodStartOfAJobDoesNotHideThatOfAReplica() {
+        InstanceStart good = add(ORDERS, 19, GOOD);
+
+        addOf(new ProcessOrigin(1, 1, Role.JOB), GOOD);
+
+        assertThat(table.lastGoodOfReplica(ORDERS)).isEqualTo(good);
+    }
+
+    @Test
+    void aGoodStartEndsTheFailuresOfReplicasWhenItsProcessTurnsOutToBeOne() {
+        addOf(new ProcessOrigin(2, 1, Role.REPLICA), FAILED);
+        InstanceStart warmingUp = addOf(new ProcessOrigin(1, 1, Role.JOB), GOOD);
+
+        table.add(0, warmingUp.asOfReplica());
+
+        assertThat(table.allFailures(0, true)).isEmpty();
+    }
+
+    @Test
     void aReplicaThatFailsBeforeItWaitsForTheExitStaysAReplica() {
         // given a failure that a restart has found to be that of a replica
-        ProcessOrigin early = new ProcessOrigin(1, 1, true);
+        ProcessOrigin early = new ProcessOrigin(1, 1, Role.JOB);
         table.add(0, addOf(early, EXITED).asOfReplica());
 
         // when its supervisor tries more often than the table has room

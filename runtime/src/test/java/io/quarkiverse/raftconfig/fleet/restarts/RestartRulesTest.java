@@ -18,6 +18,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart.Outcome;
 import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin.Role;
 import io.quarkiverse.raftconfig.fleet.restarts.Departure.Stage;
 import io.quarkiverse.raftconfig.fleet.restarts.ExitOrder.Kind;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Health;
@@ -258,21 +259,21 @@ class RestartRulesTest {
         followers("abc");
         exit("c");
 
-        fails(4, new ProcessOrigin('c', 1, true), Outcome.EXITED);
+        fails(4, new ProcessOrigin('c', 1, Role.JOB), Outcome.EXITED);
 
         assertThat(blamesWrite()).isTrue();
     }
 
     @Test
-    void otherFailuresStopTheRestartButAreNoEvidence() {
+    void otherFailuresStopTheRestartButAreNotEvidence() {
         followers("abc");
         exit("c");
 
-        fails(4, new ProcessOrigin('z', 1, false), Outcome.FAILED);
+        fails(4, new ProcessOrigin('z', 1, Role.REPLICA), Outcome.FAILED);
         assertThat(blamesWrite()).as("of another instance").isFalse();
-        fails(4, new ProcessOrigin('c', 2, false), Outcome.FAILED);
+        fails(4, new ProcessOrigin('c', 2, Role.REPLICA), Outcome.FAILED);
         assertThat(blamesWrite()).as("of another release").isFalse();
-        fails(4, new ProcessOrigin('c', 1, false), Outcome.LOST);
+        fails(4, new ProcessOrigin('c', 1, Role.REPLICA), Outcome.LOST);
         assertThat(blamesWrite()).as("of a killed process").isFalse();
     }
 
@@ -281,18 +282,18 @@ class RestartRulesTest {
         followers("abc");
         exit("c");
 
-        fails(4, new ProcessOrigin('z', 1, true), Outcome.EXITED);
+        fails(4, new ProcessOrigin('z', 1, Role.JOB), Outcome.EXITED);
 
         assertThat(step().state()).isEqualTo(State.RUNNING);
     }
 
     @Test
     void aFailureBeforeTheWriteIsAnotherCause() {
-        fails(3, new ProcessOrigin('z', 1, false), Outcome.FAILED);
+        fails(3, new ProcessOrigin('z', 1, Role.REPLICA), Outcome.FAILED);
         followers("abc");
         exit("c");
 
-        fails(4, new ProcessOrigin('c', 1, false), Outcome.FAILED);
+        fails(4, new ProcessOrigin('c', 1, Role.REPLICA), Outcome.FAILED);
 
         assertThat(blamesWrite()).isFalse();
     }
@@ -301,19 +302,98 @@ class RestartRulesTest {
     void aLiveValueWithWhichNoInstanceHasStartedIsAnotherCause() {
         followers("abc");
         instances.replaceAll(it -> it
-                .with(new InstanceDetails(Objects.requireNonNull(it.origin()), 0, DRAIN, List.of(SIGN), List.of(), List.of())));
+                .with(new InstanceDetails(Objects.requireNonNull(it.origin()), 0, DRAIN, List.of(SIGN), List.of(), List.of(),
+                        false)));
         exit("c");
 
-        fails(4, new ProcessOrigin('c', 1, false), Outcome.FAILED);
+        fails(4, new ProcessOrigin('c', 1, Role.REPLICA), Outcome.FAILED);
 
         assertThat(blamesWrite()).isFalse();
+        RestartProgress sent = Objects.requireNonNull(RestartCodec.progress(RestartCodec.text(progress)));
+        assertThat(Objects.requireNonNull(sent.first()).untriedNames()).containsExactly(SIGN);
+    }
+
+    @Test
+    void aFailureBeforeTheRunMethodStopsTheRestartButIsEvidenceOnlyFromTheSuccessor() {
+        followers("abc");
+        exit("c");
+
+        fails(4, new ProcessOrigin('z', 1, Role.UNDECIDED), Outcome.FAILED);
+        assertThat(blamesWrite()).isFalse();
+        assertThat(store.failedStarts()).noneMatch(InstanceStart::isOfReplica);
+
+        fails(4, new ProcessOrigin('c', 1, Role.UNDECIDED), Outcome.FAILED);
+        assertThat(blamesWrite()).isTrue();
+    }
+
+    @Test
+    void aFailureBeforeTheRunMethodAndBeforeTheWriteIsAnotherCause() {
+        fails(3, new ProcessOrigin('z', 1, Role.UNDECIDED), Outcome.FAILED);
+        followers("abc");
+        exit("c");
+
+        fails(4, new ProcessOrigin('c', 1, Role.UNDECIDED), Outcome.FAILED);
+
+        assertThat(blamesWrite()).isFalse();
+    }
+
+    @Test
+    void aRestartIsNotDoneWhileAFollowerWarmsUpWithAnOldValue() {
+        instances.add(instance("a", false, Support.SUPERVISED, Health.ESTABLISHED, 4, Stage.STAYING));
+        instances.add(warmingUp("b", 3));
+        assertThat(step()).returns(true, RestartStep::isWaiting).extracting(RestartStep::detail).asString()
+                .contains("whether these are jobs: b");
+
+        instances.set(1, instance("b", false, Support.SUPERVISED, Health.READY, 3, Stage.STAYING));
+
+        assertThat(step().orders()).containsExactly(new ExitOrder('b', 0, Kind.CLAIM));
+    }
+
+    @Test
+    void aYoungJobWithTheValuesDoesNotCountAndDelaysNothing() {
+        instances.add(instance("a", false, Support.SUPERVISED, Health.ESTABLISHED, 4, Stage.STAYING));
+        instances.add(warmingUp("b", 4));
+
+        assertThat(step()).returns(State.DONE, RestartStep::state).returns("The instance uses revision 4.",
+                RestartStep::detail);
+    }
+
+    @Test
+    void aMemberWhoseRunMethodBlocksIsToldToWaitForTheExit() {
+        voters = List.of("c");
+        instances.add(instance("c", true, Support.UNSUPERVISED, Health.ESTABLISHED, 3, Stage.STAYING).with(ofJob()));
+
+        assertThat(step().detail()).contains("Quarkus.waitForExit()").doesNotContain("restart.supervised");
+    }
+
+    @Test
+    void aReadyInstanceWithOpenChecksNeedsASubstitute() {
+        followers("ab");
+        change("a", Health.NOT_READY, 3, Stage.STAYING);
+        instances.set(1, withOpenChecks(instances.get(1)));
+        step();
+        assertThat(step().orders()).containsExactly(new ExitOrder('a', 0, Kind.CLAIM));
+
+        change("b", Health.ESTABLISHED, 3, Stage.CLAIMED);
+
+        assertThat(step().orders()).containsExactly(new ExitOrder('b', 0, Kind.STAY));
+    }
+
+    @Test
+    void aSuccessorWithOpenChecksIsNeitherBackNorBroken() {
+        followers("abc");
+        exit("c");
+        successor(0, List.of(), List.of());
+        instances.set(2, withOpenChecks(instances.get(2)));
+
+        assertThat(step()).returns(true, RestartStep::isWaiting).returns(List.of(), RestartStep::returned);
     }
 
     @Test
     void afterAnUnrelatedWriteNoHealthyInstanceGetsTheValueOfAFailedStart() {
         // given
         followers("ab");
-        fails(4, new ProcessOrigin('c', 1, false), Outcome.FAILED);
+        fails(4, new ProcessOrigin('c', 1, Role.REPLICA), Outcome.FAILED);
         store.write(SIGN, "unrelated");
         progress = RestartProgress.begin(store.cluster(), 5, now);
 
@@ -418,7 +498,22 @@ class RestartRulesTest {
     }
 
     private static InstanceDetails details(long slot, long release, long probation, List<String> checks, List<String> beans) {
-        return new InstanceDetails(new ProcessOrigin(slot, release, false), probation, DRAIN, List.of(), checks, beans);
+        return new InstanceDetails(new ProcessOrigin(slot, release, Role.REPLICA), probation, DRAIN, List.of(), checks, beans,
+                false);
+    }
+
+    private static Instance warmingUp(String node, long start) {
+        return instance(node, false, Support.UNSUPERVISED, Health.UNKNOWN, start, Stage.STAYING, List.of()).with(ofJob());
+    }
+
+    private static InstanceDetails ofJob() {
+        return new InstanceDetails(new ProcessOrigin('z', 1, Role.JOB), 0, DRAIN, List.of(), List.of(), List.of(), false);
+    }
+
+    private static Instance withOpenChecks(Instance instance) {
+        return instance.with(
+                new InstanceDetails(Objects.requireNonNull(instance.origin()), 0, DRAIN, List.of(), List.of(), List.of(),
+                        true));
     }
 
     /** The process x runs in place of c. */

@@ -47,6 +47,7 @@ class RestartSimulationTest {
         forEachSeed(random -> {
             // given a bad value, and jobs that succeed or fail with it
             SimulatedService service = service(random);
+            service.hasRunMethod = random.nextBoolean();
             service.write(ZONE, service.anyBadValue());
             runJobs(service);
             SimulatedCaller first = callers(service, 1).get(0);
@@ -70,11 +71,48 @@ class RestartSimulationTest {
     }
 
     @Test
+    void noHealthyInstanceIsEndedWhileAnotherFailsToStartWithTheValue() {
+        forEachSeed(random -> {
+            // given an instance that got a bad value without a restart
+            SimulatedService service = service(random);
+            service.hasRunMethod = random.nextBoolean();
+            service.write(ZONE, "stops-start");
+            service.anyOf(service.select(Slot::isOfService)).replace();
+            runJobs(service);
+
+            // when
+            SimulatedCaller caller = new SimulatedCaller(service);
+            service.after(30_000, caller::begin);
+            service.run();
+
+            // then
+            assertThat(service.exits).isZero();
+            assertThat(stateOf(caller)).isEqualTo(State.FAILED);
+            assertThat(caller.wouldUndo()).isFalse();
+        });
+    }
+
+    @Test
+    void aGoodValueReachesAServiceThatIsNotLiveForItsFirst45Seconds() {
+        forEachSeed(random -> {
+            SimulatedService service = service(random);
+            service.warmUpMillis = 45_000;
+            service.write(ZONE, "good");
+            SimulatedCaller caller = callers(service, 1).get(0);
+
+            service.run();
+
+            assertThat(stateOf(caller)).as("%s", caller.result).isEqualTo(State.DONE);
+        });
+    }
+
+    @Test
     void noGoodWriteIsUndoneWhileAnotherCauseIsKnown() {
         Map<State, Integer> results = new EnumMap<>(State.class);
         forEachSeed(random -> {
             // given a live value with which no instance starts, or an instance that has failed by itself
             SimulatedService service = service(random);
+            service.hasRunMethod = random.nextBoolean();
             if (random.nextBoolean()) {
                 service.write(SIGN, service.anyBadValue());
             } else {

@@ -64,7 +64,7 @@ final class SimulatedCaller {
         }
         RestartStep step = RestartRules.step(group, service.store, progress, TERMS, service.now);
         if (step.failure() != null && step.failure().start() != null) {
-            service.store.report(step.failure().start().asOfReplica());
+            service.store.report(step.failure().start());
         }
         if (step.orders().isEmpty()) {
             respond(step, step.progress());

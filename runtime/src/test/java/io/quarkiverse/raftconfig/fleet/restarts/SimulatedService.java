@@ -25,6 +25,7 @@ import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart.Outcome;
 import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin.Role;
 import io.quarkiverse.raftconfig.fleet.restarts.ExitOrder.Kind;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Health;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
@@ -53,6 +54,10 @@ final class SimulatedService {
     final SimulatedStore store = new SimulatedStore();
     /** The slots in which a process has started with a bad value. */
     final Set<Long> reachedByBadValue = new TreeSet<>();
+    /** Whether the service has a {@code run} method, so that a process shows its role only after its start. */
+    boolean hasRunMethod;
+    /** For so long after each start, the liveness check of the service is down. */
+    long warmUpMillis;
     long now;
     int exits;
     long writtenAt = -1;
@@ -78,11 +83,12 @@ final class SimulatedService {
         @Nullable
         String ownFault;
         /** Later than now while the process starts, or while there is none. */
-        long startedAt = -GOOD_START_MILLIS;
+        long startedAt = -3_600_000;
         long cutOffUntil;
         /** Until then, a readiness check of the application is down. */
         long failingUntil;
         Departure departure = new Departure(DRAIN_MILLIS, ORDER_MILLIS);
+        LivenessHistory liveness = new LivenessHistory(GOOD_START_MILLIS);
 
         Slot(String name, ApplicationBuild build, boolean isMember) {
             this.name = name;
@@ -131,15 +137,17 @@ final class SimulatedService {
         }
 
         ProcessOrigin origin() {
-            return new ProcessOrigin(number, build.schema().hashCode(), false);
+            return new ProcessOrigin(number, build.schema().hashCode(), Role.REPLICA);
         }
 
         Instance answer() {
             Departure.Position position = departure.position(now);
-            var details = new InstanceDetails(origin(), Math.max(0, startedAt + GOOD_START_MILLIS - now), DRAIN_MILLIS,
+            boolean isLive = !fault().equals("fails-liveness") && (!isOfService() || now - startedAt >= warmUpMillis);
+            liveness.add(now, isLive);
+            var details = new InstanceDetails(origin(), liveness.probationMillis(now - startedAt), DRAIN_MILLIS,
                     SimulatedStore.differences(values, store.values()).stream().filter(SIGN::equals).toList(),
-                    fault().equals("fails-liveness") ? List.of("conveyor") : List.of(),
-                    fault().equals("fails-bean") ? List.of("Printer") : List.of());
+                    isLive ? List.of() : List.of("conveyor"),
+                    fault().equals("fails-bean") ? List.of("Printer") : List.of(), false);
             return new Instance(process, name, build, isMember, Support.SUPERVISED, health(), startRevision,
                     isOutdated() ? List.of(ZONE) : List.of(), position.stage(), position.claim(), details);
         }
@@ -148,6 +156,7 @@ final class SimulatedService {
         void replace() {
             process = ++lastNumber;
             departure = new Departure(DRAIN_MILLIS, ORDER_MILLIS);
+            liveness = new LivenessHistory(GOOD_START_MILLIS);
             startRevision = store.revision();
             values = store.values();
             name = isMember ? name : "node-" + process;
@@ -159,12 +168,15 @@ final class SimulatedService {
             InstanceStart start = new InstanceStart(process, build, name, startRevision, now, 0, Outcome.OPEN)
                     .withOrigin(origin());
             switch (fault()) {
-                case "stops-start" -> failAfter(startMillis, start);
+                case "stops-start" -> failAfter(startMillis, start.withOrigin(
+                        new ProcessOrigin(number, origin().release(), hasRunMethod ? Role.UNDECIDED : Role.REPLICA)));
                 case "throws-in-run" ->
-                    failAfter(startMillis, start.withOrigin(new ProcessOrigin(number, origin().release(), true)));
+                    failAfter(startMillis, start.withOrigin(new ProcessOrigin(number, origin().release(), Role.JOB)));
                 case "exits-late" -> failAfter(startMillis + random.nextInt((int) GOOD_START_MILLIS), start);
-                case "fails-liveness" -> reportAfter(startMillis + GOOD_START_MILLIS, start.with(Outcome.FAILED));
-                default -> reportAfter(startMillis + GOOD_START_MILLIS, start.with(Outcome.GOOD));
+                case "fails-liveness" -> reportAfter(
+                        startMillis + GOOD_START_MILLIS + LivenessHistory.patienceMillis(GOOD_START_MILLIS),
+                        start.with(Outcome.FAILED));
+                default -> reportAfter(startMillis + Math.max(GOOD_START_MILLIS, warmUpMillis), start.with(Outcome.GOOD));
             }
         }
 
@@ -221,7 +233,7 @@ final class SimulatedService {
         long id = ++lastNumber;
         store.report(new InstanceStart(id, build(1), "job-" + id, store.revision(), now, 0,
                 random.nextBoolean() ? Outcome.GOOD : Outcome.EXITED)
-                .withOrigin(new ProcessOrigin(0, build(1).schema().hashCode(), true)));
+                .withOrigin(new ProcessOrigin(0, build(1).schema().hashCode(), Role.JOB)));
     }
 
     private static ApplicationBuild build(int version) {

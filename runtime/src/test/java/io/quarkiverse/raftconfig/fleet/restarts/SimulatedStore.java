@@ -82,7 +82,7 @@ final class SimulatedStore implements StoreKnowledge {
 
     @Override
     public boolean hasGoodStart(ApplicationBuild build, long revision) {
-        InstanceStart good = starts.earliestOfGroup(build);
-        return good != null && good.outcome() == InstanceStart.Outcome.GOOD && good.revision() >= revision;
+        InstanceStart good = starts.lastGoodOfReplica(build);
+        return good != null && good.revision() >= revision;
     }
 }

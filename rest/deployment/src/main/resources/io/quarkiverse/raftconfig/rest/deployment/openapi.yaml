@@ -3155,7 +3155,7 @@ components:
               member: {type: boolean}
               ready: {type: boolean}
               needsRestart: {type: boolean}
-              status: {type: string, description: '`running`, `leaving`, `unsupervised`, `pinned` (by `startup.values`), `earlier-version` or `silent`.'}
+              status: {type: string, description: '`running`, `leaving`, `unsupervised`, `job` (a member that does not wait for its exit), `pinned` (by `startup.values`), `earlier-version` or `silent`.'}
               readinessOnly: {type: boolean, description: 'Only if its liveness and its live beans are not known, because of an earlier version.'}
         away: {type: array, items: {type: string}, description: The instances that are leaving or are not back yet.}
         returned:
@@ -3174,6 +3174,10 @@ components:
         firstStartFailed:
           type: boolean
           description: Only if the first instance has run well without the write of the revision, has failed with it, and no other cause is known.
+        untriedNames:
+          type: array
+          items: {type: string}
+          description: Only if the state is `failed`, and the first instance was also the first to start with the present values of these properties, which are not those of the revision. They may be the cause too. Up to 20, without profiles.
         next: {type: string, description: Only while the state is `running`.}
     RaftConfigFailedStarts:
       type: object

@@ -51,11 +51,17 @@ final class RestartViews {
         if (failure != null && failure.blamesWrite()) {
             view.put("firstStartFailed", true);
         }
+        RestartProgress.Away first = progress.first();
+        if (failure != null && first != null && !first.untriedNames().isEmpty()) {
+            first.untriedNames().forEach(view.putArray("untriedNames")::add);
+        }
         return step.state() == RestartStep.State.RUNNING ? view.put("next", RestartCodec.text(progress)) : view;
     }
 
     private static String status(Instance instance) {
-        if (instance.support() != Instance.Support.SUPERVISED) {
+        if (!instance.isReplica()) {
+            return "job";
+        } else if (instance.support() != Instance.Support.SUPERVISED) {
             return word(instance.support());
         }
         return instance.isLeaving() ? "leaving" : "running";

@@ -26,6 +26,8 @@ public final class ApplicationCodec {
     private static final List<CheckRequest.Topic> TOPICS = List.of(CheckRequest.Topic.SCHEMA, CheckRequest.Topic.USAGE,
             CheckRequest.Topic.TYPES,
             CheckRequest.Topic.NEXT_START, CheckRequest.Topic.NEW_VALUES, CheckRequest.Topic.STANDALONE);
+    private static final List<ProcessOrigin.Role> ROLES = List.of(ProcessOrigin.Role.REPLICA, ProcessOrigin.Role.JOB,
+            ProcessOrigin.Role.UNDECIDED);
     private static final List<ChangeEffect> EFFECTS = List.of(ChangeEffect.LIVE, ChangeEffect.RESTART, ChangeEffect.UNUSED);
     private static final List<InstanceStart.Outcome> OUTCOMES = List.of(InstanceStart.Outcome.OPEN, InstanceStart.Outcome.LOST,
             InstanceStart.Outcome.STOPPED, InstanceStart.Outcome.FAILED, InstanceStart.Outcome.EXITED,
@@ -260,11 +262,11 @@ public final class ApplicationCodec {
 
     /** For a start, it is appended after the invalid names of all starts, in version 4 of the frame. */
     public static void write(ByteWriter out, ProcessOrigin origin) {
-        out.i64(origin.slot()).i64(origin.release()).flag(origin.isJob());
+        out.i64(origin.slot()).i64(origin.release()).u8(ROLES.indexOf(origin.role()));
     }
 
     public static ProcessOrigin origin(ByteReader in) {
-        return new ProcessOrigin(in.i64(), in.i64(), in.flag());
+        return new ProcessOrigin(in.i64(), in.i64(), constant(ROLES, in));
     }
 
     public static void write(ByteWriter out, StaleReader stale) {

@@ -59,7 +59,12 @@ public record InstanceStart(long id, ApplicationBuild build, String node, long r
     }
 
     public boolean isOfJob() {
-        return origin != null && origin.isJob();
+        return origin != null && origin.role() == ProcessOrigin.Role.JOB;
+    }
+
+    /** An earlier version reports each start as that of a replica. */
+    public boolean isOfReplica() {
+        return origin == null || origin.isReplica();
     }
 
     public InstanceStart asOfReplica() {
@@ -86,7 +91,7 @@ public record InstanceStart(long id, ApplicationBuild build, String node, long r
     public boolean replaces(InstanceStart known) {
         boolean linkDecides = !outcome.isFinal() && !known.outcome.isFinal() && link != known.link;
         boolean addsInputs = inputs != null && known.inputs == null;
-        boolean addsOrigin = origin != null && (known.origin == null || (known.isOfJob() && !isOfJob()));
+        boolean addsOrigin = origin != null && (known.origin == null || origin.role().compareTo(known.origin.role()) > 0);
         return linkDecides ? link > known.link
                 : outcome.compareTo(known.outcome) > 0 || (outcome == known.outcome && (addsInputs || addsOrigin));
     }

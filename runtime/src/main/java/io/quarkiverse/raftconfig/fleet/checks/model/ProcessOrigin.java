@@ -6,11 +6,23 @@ package io.quarkiverse.raftconfig.fleet.checks.model;
  * @param slot a checksum of what a supervisor keeps from start to start: host, directory, arguments and a given node name
  * @param release a checksum of the code. Unlike an {@link ApplicationBuild}, it also differs if the same properties are
  *        declared
- * @param isJob whether the process has not shown to be a replica, by waiting for its exit
  */
-public record ProcessOrigin(long slot, long release, boolean isJob) {
+public record ProcessOrigin(long slot, long release, Role role) {
+
+    /** What a process has shown to be. It can only move down this list. */
+    public enum Role {
+        /** It has a {@code QuarkusApplication} whose {@code run} method has not begun, so it may become either. */
+        UNDECIDED,
+        /** It has {@code quarkus.init-and-exit}, or its {@code run} method has not waited for the exit so far. */
+        JOB,
+        REPLICA
+    }
+
+    public boolean isReplica() {
+        return role == Role.REPLICA;
+    }
 
     public ProcessOrigin asReplica() {
-        return new ProcessOrigin(slot, release, false);
+        return new ProcessOrigin(slot, release, Role.REPLICA);
     }
 }

@@ -76,8 +76,7 @@ final class MemberKnowledge implements StoreKnowledge {
 
     @Override
     public boolean hasGoodStart(ApplicationBuild build, long revision) {
-        InstanceStart good = starts.earliestOfGroup(build);
-        return good != null && good.outcome() == InstanceStart.Outcome.GOOD && !good.isOfJob() && good.build().equals(build)
-                && good.revision() >= revision;
+        InstanceStart good = starts.lastGoodOfReplica(build);
+        return good != null && good.build().equals(build) && good.revision() >= revision;
     }
 }

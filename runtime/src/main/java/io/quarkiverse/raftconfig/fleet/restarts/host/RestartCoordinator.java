@@ -89,7 +89,7 @@ public record RestartCoordinator(Node node, RollCalls rollCalls, StartReports st
         if (start == null) {
             return null;
         }
-        var _ = starts.add(List.of(start.asOfReplica()));
+        var _ = starts.add(List.of(start));
         return starts.failures().stream()
                 .map(it -> new FailedStarts(it.lastGood(),
                         it.failures().stream().dropWhile(one -> one.id() != start.id()).toList()))

@@ -147,6 +147,7 @@ export const texts = {
         'restart.readinessOnly': 'is ready. Whether it is live is not known, because of an earlier version',
         'restart.notNeeded': 'uses the present values',
         'restart.status.unsupervised': 'needs a restart by hand, because it lacks quarkus.raft-config.restart.supervised=true',
+        'restart.status.job': 'needs a restart by hand, because it has not called Quarkus.waitForExit()',
         'restart.status.pinned': 'sees no changes until it starts without quarkus.raft-config.startup.values',
         'restart.status.earlier-version': 'has an earlier version, and can only be restarted by hand',
         'restart.status.silent': 'does not answer',
@@ -973,6 +974,7 @@ export const texts = {
         'restart.notNeeded': 'verwendet die jetzigen Werte',
         'restart.status.unsupervised':
             'braucht einen Neustart von Hand, weil quarkus.raft-config.restart.supervised=true fehlt',
+        'restart.status.job': 'braucht einen Neustart von Hand, weil der Aufruf von Quarkus.waitForExit() fehlt',
         'restart.status.pinned': 'sieht keine Änderungen bis zu einem Start ohne quarkus.raft-config.startup.values',
         'restart.status.earlier-version': 'hat eine ältere Version und lässt sich nur von Hand neu starten',
         'restart.status.silent': 'antwortet nicht',

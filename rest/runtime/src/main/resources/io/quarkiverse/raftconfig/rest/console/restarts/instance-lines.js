@@ -39,7 +39,7 @@ export function instanceLines({ state, instances, away, brokenInstance }, return
 function line({ node, ready, needsRestart, status, readinessOnly }, afterMillis) {
     if (status === 'leaving') {
         return { node, mark: 'open', text: t('restart.away') };
-    } else if (status !== 'running' && (status !== 'unsupervised' || needsRestart)) {
+    } else if (status !== 'running' && (needsRestart || !['unsupervised', 'job'].includes(status))) {
         const name = `restart.status.${status}`;
         return { node, mark: needsRestart ? 'old' : 'unknown', text: hasText(name) ? t(name) : status };
     } else if (needsRestart) {
