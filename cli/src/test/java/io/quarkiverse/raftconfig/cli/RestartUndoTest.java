@@ -61,7 +61,9 @@ class RestartUndoTest {
         store.at("/restarts", running("a"), step("failed", ",'brokenInstance':'kiosk-2','firstStartFailed':true"), running("b"),
                 RestartAnswers.done());
 
-        assertThat(set().failure(8)).contains("It is failed.", "has undone revision 4. All instances use the earlier values.");
+        // With --json, the progress is in the same stream as the failure.
+        assertThat(set("--json").failure(8)).containsSubsequence("Restarting", "It is failed.", "has undone revision 4.",
+                "Restarting", "All instances use the earlier values.").containsOnlyOnce("has undone");
         assertThat(sentTo(store, "/restarts").get(2).body()).contains("\"revision\":5");
     }
 
@@ -70,7 +72,7 @@ class RestartUndoTest {
         store.at("/restarts", running("a"), step("failed", ",'brokenInstance':'kiosk-2','firstStartFailed':true"),
                 step("timed-out", ""));
 
-        assertThat(set().failure(8)).contains("kiosk-2 may still run with the undone ones", "raft-config restart")
+        assertThat(set().failure(8)).contains("kiosk-2 may still run with the undone values", "raft-config restart")
                 .doesNotContain("comes back");
     }
 
@@ -112,6 +114,14 @@ class RestartUndoTest {
 
         assertThat(user.run(command, "2", "--yes", "--restart").failure(8)).contains("never undoes", UNDO);
         assertThat(sentTo(store, "/undos")).noneMatch(it -> it.body().contains("4"));
+    }
+
+    @Test
+    void theLiveValuesThatPreventTheUndoAreNamed() {
+        store.at("/restarts", running("a"), step("failed", FAILED_START + ",'untriedNames':['banner','limit']"));
+
+        assertNotUndone(set(), "the failed start may have another cause: no running instance has started with the present "
+                + "value of banner, limit.");
     }
 
     @Test

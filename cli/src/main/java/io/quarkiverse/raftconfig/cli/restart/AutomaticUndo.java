@@ -60,7 +60,13 @@ final class AutomaticUndo {
             lines.add("  It was restarted for " + String.join(", ", conditions.waitingNames()) + ".");
         }
         lines.addAll(undo.lines);
-        return RestartOutcome.failed(result.with("undo", undo.json), lines);
+        Json outcome = result.with("undo", undo.json);
+        if (undo.json.text("state").equals("undone") && result.has("brokenInstance")) {
+            // The second restart takes minutes, and the user may interrupt it.
+            context.terminal().note(lines);
+            return RestartOutcome.failed(outcome, restartAgain(result, undo.json.at("response")));
+        }
+        return RestartOutcome.failed(outcome, lines);
     }
 
     private Optional<String> obstacle(Json result) {
@@ -71,7 +77,9 @@ final class AutomaticUndo {
         } else if (!result.text("state").equals("failed")) {
             return Optional.of("no instance has reported a failed start");
         } else if (!result.isTrue("firstStartFailed")) {
-            return Optional.of("the failed start may have another cause");
+            List<String> untried = result.texts("untriedNames");
+            return Optional.of("the failed start may have another cause" + (untried.isEmpty() ? ""
+                    : ": no running instance has started with the present value of " + String.join(", ", untried)));
         } else if (!isAllowed) {
             return Optional.of("the command never undoes an undo, a rollback or an approval by itself");
         }
@@ -100,19 +108,21 @@ final class AutomaticUndo {
                             + context.commands().approve(response.at("proposal").text("revision")));
         }
         return new Undo(Json.EMPTY.with("state", "undone").with("response", response), List.of("Revision "
-                + response.text("revision") + " has undone revision " + revision + ". " + recovery(result, response)));
+                + response.text("revision") + " has undone revision " + revision + ". " + recovery(result)));
     }
 
     /** A supervisor only starts an instance that has ended. One that still runs needs another restart. */
-    private String recovery(Json result, Json undone) {
-        if (!result.has("brokenInstance")) {
-            return result.at("failedStart").list("starts").stream().map(it -> it.text("node")).findFirst()
-                    .orElse("The instance") + " comes back by itself, with the earlier values.";
-        }
+    private static String recovery(Json result) {
+        return result.has("brokenInstance") ? result.text("brokenInstance") + " still runs, so it is restarted again."
+                : result.at("failedStart").list("starts").stream().map(it -> it.text("node")).findFirst()
+                        .orElse("The instance") + " comes back by itself, with the earlier values.";
+    }
+
+    private List<String> restartAgain(Json result, Json undone) {
         Json again = steps.completeFor(undone.at("revision"));
-        return RestartSteps.isDone(again) ? "All instances use the earlier values."
-                : result.text("brokenInstance") + " may still run with the undone ones. "
-                        + String.join(" ", steps.explain(again));
+        return List.of(RestartSteps.isDone(again) ? "All instances use the earlier values."
+                : result.text("brokenInstance") + " may still run with the undone values. "
+                        + String.join(" ", steps.explain(again)));
     }
 
     /**

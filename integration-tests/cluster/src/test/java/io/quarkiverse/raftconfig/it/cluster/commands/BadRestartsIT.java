@@ -118,7 +118,7 @@ class BadRestartsIT {
 
         String printed = setWithRestart("launch.fails-by nothing").failure(8);
 
-        assertThat(printed).contains("a start has failed", "was not undone");
+        assertThat(printed).contains("a start has failed", "was not undone", "the present value of launch.sign");
     }
 
     @Test
@@ -140,7 +140,7 @@ class BadRestartsIT {
 
     @Test
     @Tag("long")
-    void aJobThatFailsMeanwhileIsNoEvidence() {
+    void aJobThatFailsMeanwhileIsNotEvidence() {
         var restart = CompletableFuture.supplyAsync(() -> setWithRestart("launch.fails-by nothing"));
         Awaitility.await().atMost(Cluster.START_TIMEOUT).until(() -> member.logTail(50).contains("launch.fails-by"));
 
