@@ -130,10 +130,10 @@ spec:
             # readiness probe does not include the check of the extension: requests would fail.
             - name: QUARKUS_RAFT_CONFIG_RESTART_SUPERVISED
               value: "true"
-            # Before that, the pod is not ready for so long, because no preStop hook runs: failureThreshold times the longer of
-            # periodSeconds and timeoutSeconds of the readiness probe, one more timeout, and 5 seconds for the Service to change.
+            # Before that, the pod is not ready for so long, because no preStop hook runs: periodSeconds times failureThreshold of
+            # the readiness probe, and 5 seconds for the Service to change.
             - name: QUARKUS_RAFT_CONFIG_RESTART_DRAIN_TIME
-              value: 11s
+              value: 9s
             # The first start waits for all three volumes and images. The startup probe has to wait longer than that.
             - name: QUARKUS_RAFT_CONFIG_STARTUP_TIMEOUT
               value: 10m

@@ -132,7 +132,7 @@ spec:
             - name: QUARKUS_RAFT_CONFIG_RESTART_SUPERVISED
               value: "true"
             - name: QUARKUS_RAFT_CONFIG_RESTART_DRAIN_TIME
-              value: 11s
+              value: 9s
             - name: QUARKUS_RAFT_CONFIG_STARTUP_TIMEOUT
               value: 10m
             - name: JAVA_MAX_MEM_RATIO

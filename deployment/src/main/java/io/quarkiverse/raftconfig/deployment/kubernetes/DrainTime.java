@@ -5,6 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.fabric8.kubernetes.api.model.Probe;
+import io.quarkiverse.raftconfig.fleet.restarts.Departure;
 
 /**
  * Derives {@code restart.drain-time} from the probes of a container. A field that is left out has the default of Kubernetes.
@@ -24,30 +25,19 @@ final class DrainTime {
         return Math.max(secondsToLeave(readiness), secondsToReturn(readiness, startup));
     }
 
-    /** Counts from the start of the last probe that succeeds. Each probe waits for all checks, also if one is already down. */
+    /** The instance adds the time of its checks for a few probes. Any further one may take until its timeout. */
     private static long secondsToLeave(Probe readiness) {
         int failures = Objects.requireNonNullElse(readiness.getFailureThreshold(), 3);
-        return failures * interval(readiness) + timeout(readiness) + ENDPOINTS_SECONDS;
+        long furtherProbes = failures + 1L - Departure.PROBES;
+        long timeout = Objects.requireNonNullElse(readiness.getTimeoutSeconds(), 1);
+        return Math.max(failures * period(readiness), furtherProbes * timeout) + ENDPOINTS_SECONDS;
     }
 
     /** Both delays count from the start of the container, and the readiness probe waits for the startup probe. */
     private static long secondsToReturn(Probe readiness, @Nullable Probe startup) {
-        long started = startup == null ? 0 : delay(startup) + secondsToSucceed(startup);
-        return Math.max(started, delay(readiness)) + secondsToSucceed(readiness);
-    }
-
-    private static long secondsToSucceed(Probe probe) {
-        int successes = Objects.requireNonNullElse(probe.getSuccessThreshold(), 1);
-        return period(probe) + (successes - 1) * interval(probe) + timeout(probe);
-    }
-
-    /** The longest time between the starts of two probes: the kubelet begins one only when the previous one has ended. */
-    private static long interval(Probe probe) {
-        return Math.max(period(probe), timeout(probe));
-    }
-
-    private static long timeout(Probe probe) {
-        return Objects.requireNonNullElse(probe.getTimeoutSeconds(), 1);
+        long started = startup == null ? 0 : delay(startup) + period(startup);
+        long firstProbe = Math.max(started, delay(readiness));
+        return firstProbe + period(readiness) * Objects.requireNonNullElse(readiness.getSuccessThreshold(), 1);
     }
 
     private static long period(Probe probe) {

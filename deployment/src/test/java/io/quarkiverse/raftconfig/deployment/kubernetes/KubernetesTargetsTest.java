@@ -83,13 +83,11 @@ class KubernetesTargetsTest {
 
     @Test
     void thePodsAreThoseOfTheManifestsInTheRepository() throws IOException {
-        // given the pods of k8s/, without the memory limit and the options of the JVM, which depend on the application,
-        // and with the drain time for the timeouts of Quarkus
+        // given the pods of k8s/, without the memory limit and the options of the JVM, which depend on the application
         PodSpec written;
         try (InputStream in = KubernetesTargetsTest.class.getResourceAsStream("/k8s/statefulset.yaml")) {
             written = new PodSpecBuilder(Serialization.unmarshal(in, StatefulSet.class).getSpec().getTemplate().getSpec())
                     .editFirstContainer().removeMatchingFromEnv(it -> it.getName().equals("JAVA_TOOL_OPTIONS"))
-                    .editMatchingEnv(it -> it.getName().endsWith("DRAIN_TIME")).withValue("35s").endEnv()
                     .editResources().withLimits(Map.of()).endResources().endContainer().build();
         }
 
@@ -139,7 +137,7 @@ class KubernetesTargetsTest {
 
         // and a restart waits for that probe
         assertThat(container.getEnv()).contains(new EnvVar("QUARKUS_RAFT_CONFIG_RESTART_SUPERVISED", "true", null),
-                new EnvVar("QUARKUS_RAFT_CONFIG_RESTART_DRAIN_TIME", "35s", null));
+                new EnvVar("QUARKUS_RAFT_CONFIG_RESTART_DRAIN_TIME", "19s", null));
     }
 
     @Test

@@ -36,14 +36,14 @@ class RestartSettingsTest {
     @Test
     void membersAreSupervisedAndDrainByTheirFinalProbe() {
         assertThat(variables(Map.of(), workload(StatefulSet.class, PROBE))).containsEntry(SUPERVISED, "true")
-                .containsEntry(DRAIN_TIME, "35s");
+                .containsEntry(DRAIN_TIME, "9s");
     }
 
     @ParameterizedTest
     @ValueSource(classes = { Deployment.class, StatefulSet.class })
     void followersAreSupervised(Class<? extends HasMetadata> kind) {
         assertThat(variables(FOLLOWS, workload(kind, PROBE))).containsEntry(SUPERVISED, "true")
-                .containsEntry(DRAIN_TIME, "45s");
+                .containsEntry(DRAIN_TIME, "35s");
     }
 
     @Test
@@ -93,30 +93,20 @@ class RestartSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            periodSeconds: 7, failureThreshold: 4 | 34s
-            periodSeconds: 1                      | 9s
-            failureThreshold: 1                   | 16s
+            periodSeconds: 7, failureThreshold: 4 | 33s
+            periodSeconds: 1                      | 8s
+            periodSeconds: 1, failureThreshold: 6, timeoutSeconds: 4 | 17s
+            failureThreshold: 1                   | 15s
             """)
     void theDrainTimeCoversTheProbeWithTheDefaultsOfKubernetes(String times, String expected) {
         assertThat(ofFollower("readinessProbe: {" + READY + ", " + times + "}")).containsEntry(DRAIN_TIME, expected);
     }
 
-    /**
-     * A probe that began before the drain still succeeds, and the kubelet begins no probe before the previous one has ended.
-     */
-    @Test
-    void theDrainTimeCoversChecksThatTakeLongerThanThePeriod() {
-        String probe = "readinessProbe: {" + READY + ", periodSeconds: 2, timeoutSeconds: 4, failureThreshold: 2}";
-
-        assertThat(ofFollower(probe)).containsEntry(DRAIN_TIME, 3 * 4 + 5 + "s");
-    }
-
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            initialDelaySeconds: 60 | periodSeconds: 1                           | 63s
-            successThreshold: 10    | periodSeconds: 1                           | 23s
-            successThreshold: 1     | initialDelaySeconds: 40, periodSeconds: 20 | 64s
-            successThreshold: 1     | periodSeconds: 5, timeoutSeconds: 10       | 18s
+            initialDelaySeconds: 60 | periodSeconds: 1                           | 62s
+            successThreshold: 10    | periodSeconds: 1                           | 21s
+            successThreshold: 1     | initialDelaySeconds: 40, periodSeconds: 20 | 62s
             """)
     void theDrainTimeCoversALateReturnToTheService(String readiness, String startup, String expected) {
         assertThat(ofFollower("readinessProbe: {%s, periodSeconds: 2, %s}, startupProbe: {%s}".formatted(READY, readiness,

@@ -27,23 +27,40 @@ public final class Departure {
     public record Position(Stage stage, long claim) {
     }
 
-    private final long drainMillis;
+    /** Kubernetes sends one probe after the other. One that has begun still succeeds, and then three must fail by default. */
+    public static final int PROBES = 4;
+
+    private final long quickDrainMillis;
     private final long orderMillis;
     private Stage stage = Stage.STAYING;
     private long claim;
     private long sinceMillis;
+    private long checkMillis;
 
-    /** @param orderMillis how long the instance waits for the next order */
-    public Departure(long drainMillis, long orderMillis) {
-        this.drainMillis = drainMillis;
+    /**
+     * @param quickDrainMillis the drain time if the health checks answer at once
+     * @param orderMillis how long the instance waits for the next order
+     */
+    public Departure(long quickDrainMillis, long orderMillis) {
+        this.quickDrainMillis = quickDrainMillis;
         this.orderMillis = orderMillis;
+    }
+
+    /** The health checks of the application have taken this long. During a departure, the slowest time counts. */
+    public synchronized void checksTook(long now, long millis) {
+        checkMillis = position(now).stage() == Stage.STAYING ? millis : Math.max(checkMillis, millis);
+    }
+
+    /** How long the load balancer needs to notice a change. Each of its probes waits for all checks, even if one is down. */
+    public synchronized long drainMillis() {
+        return quickDrainMillis + PROBES * checkMillis;
     }
 
     /** @param now monotonic milliseconds */
     public synchronized Position position(long now) {
-        if (stage == Stage.DRAINING && now - sinceMillis >= drainMillis) {
+        if (stage == Stage.DRAINING && now - sinceMillis >= drainMillis()) {
             stage = Stage.DRAINED;
-            sinceMillis += drainMillis;
+            sinceMillis += drainMillis();
         }
         boolean waitsForOrder = stage == Stage.CLAIMED || stage == Stage.DRAINED;
         if (waitsForOrder && now - sinceMillis > orderMillis) {

@@ -279,7 +279,7 @@ public final class StartSequence {
 
     private LocalRestart localRestart(Executor workers) {
         OutdatedValueFinder outdated = applicationParts().usage().outdatedValueFinder();
-        var application = new LocalRestart.Application(build(), restartSupport(), settings.mapping().restart().drainTime(),
+        var application = new LocalRestart.Application(build(), restartSupport(),
                 sourceParts().attempt().first().revision(), node::isCurrent,
                 () -> node.admit() == null,
                 () -> outdated.find(name -> true).keySet(),

@@ -1,7 +1,6 @@
 package io.quarkiverse.raftconfig.runtime.checks;
 
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +49,7 @@ public final class LocalRestart {
      * @param changed the names that it uses, and that had other values at its start; may block
      * @param failedBeans its live beans that could not be created with the stored values
      */
-    public record Application(ApplicationBuild build, Support support, Duration drainTime, long startRevision,
+    public record Application(ApplicationBuild build, Support support, long startRevision,
             BooleanSupplier isCurrent, BooleanSupplier isAdmitted, Supplier<Set<String>> oldValues,
             Supplier<Stream<String>> changed, Supplier<List<String>> failedBeans) {
     }
@@ -121,8 +120,13 @@ public final class LocalRestart {
     }
 
     private CheckedHealth check(ProcessLife process) {
-        CheckedHealth own = process.checkHealth();
-        return own.isReady() && !application.isAdmitted().getAsBoolean() ? own.and(CheckedHealth.NOT_READY) : own;
+        long begin = now();
+        try {
+            CheckedHealth own = process.checkHealth();
+            return own.isReady() && !application.isAdmitted().getAsBoolean() ? own.and(CheckedHealth.NOT_READY) : own;
+        } finally {
+            departure.checksTook(now(), now() - begin);
+        }
     }
 
     private record Checks(CheckedHealth health, long atMillis) {
@@ -134,11 +138,11 @@ public final class LocalRestart {
         } else if (!isReady) {
             return Health.NOT_READY;
         }
-        return life.uptimeMillis() < application.drainTime().toMillis() ? Health.READY : Health.ESTABLISHED;
+        return life.uptimeMillis() < departure.drainMillis() ? Health.READY : Health.ESTABLISHED;
     }
 
     private Instance instance(Condition condition) {
-        var details = new InstanceDetails(life.origin(), life.probationMillis(), application.drainTime().toMillis(),
+        var details = new InstanceDetails(life.origin(), life.probationMillis(), departure.drainMillis(),
                 condition.changed, condition.checked.downChecks(), condition.failedBeans, condition.checked.hasOpenChecks());
         Departure.Position position = departure.position(now());
         return new Instance(process, node.status().nodeName(), application.build(), !node.isFollower(), support(),
@@ -159,7 +163,7 @@ public final class LocalRestart {
         }
         String name = node.status().nodeName();
         if (order.kind() == ExitOrder.Kind.DRAIN) {
-            RaftConfigLog.LOG.leavesForRestart(name, call.revision(), application.drainTime().toMillis());
+            RaftConfigLog.LOG.leavesForRestart(name, call.revision(), departure.drainMillis());
         } else if (order.kind() == ExitOrder.Kind.STAY && hadLeft) {
             RaftConfigLog.LOG.restartCalledOff(name);
         } else if (order.kind() == ExitOrder.Kind.EXIT) {

@@ -420,7 +420,8 @@ public interface RaftConfigSettings {
         /**
          * How long this instance is not ready before it ends for a restart, so that the load balancer stops sending requests.
          * An instance also must have run for this time before the last other ready one may leave. The default fits a probe
-         * that runs every 10 seconds, and must fail three times.
+         * that runs every 10 seconds, and must fail three times. The instance adds four times the duration of its health
+         * checks.
          */
         @WithDefault("35s")
         Duration drainTime();

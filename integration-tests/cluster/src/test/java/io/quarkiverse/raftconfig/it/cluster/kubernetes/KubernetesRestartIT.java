@@ -29,6 +29,8 @@ class KubernetesRestartIT {
     private static final String DEPLOYED = "UTC";
     private static final String GOOD = "Europe/Paris";
     private static final String BAD = "Europe/Hamburg";
+    /** The shop starts with it and serves requests, but fails its liveness check. */
+    private static final String NOT_LIVE = "+01:00";
 
     private static StoreOnKubernetes store;
     private static Kubernetes kubernetes;
@@ -60,11 +62,15 @@ class KubernetesRestartIT {
         try (ServiceReads reads = new ServiceReads(kubernetes, shop.service("shop"), ZONE, TWENTY_A_SECOND)) {
             // and new pods, so that the kubelet does not delay their first restart
             admin.underWrites("shop: rollout restart", TWENTY_A_SECOND, shop::restart);
+            // as well as the rollout that would notice a late death, to compare the times
+            shop.kubectl("patch", "statefulset/shop", "-p", "{\"spec\": {\"minReadySeconds\": 30}}");
+            admin.underWrites("shop: rollout restart with minReadySeconds", TWENTY_A_SECOND, shop::restart);
             Map<String, Integer> before = reads.answers();
 
-            // when values are set with --restart, then the good one reaches all, and the bad one is undone
+            // when values are set with --restart, then the good one reaches all, and each bad one is undone
             aGoodValueReachesAll(admin, "shop.zone", pods);
-            aBadValueReachesOneAndIsUndone(admin, "shop.zone", pods);
+            aBadValueReachesOneAndIsUndone(admin, "shop.zone", NOT_LIVE, pods);
+            aBadValueReachesOneAndIsUndone(admin, "shop.zone", BAD, pods);
 
             // and no request has failed
             assertNoFailureSince(before, reads);
@@ -87,7 +93,7 @@ class KubernetesRestartIT {
         try (ServiceReads reads = new ServiceReads(kubernetes, store.address("shop", "kiosk"), ZONE, TWENTY_A_SECOND)) {
             // when values are set with --restart, then the good one reaches all, and the bad one is undone
             aGoodValueReachesAll(admin, zone, pods);
-            aBadValueReachesOneAndIsUndone(admin, zone, pods);
+            aBadValueReachesOneAndIsUndone(admin, zone, BAD, pods);
 
             // and no request has failed
             assertNoFailureSince(Map.of(), reads);
@@ -110,11 +116,11 @@ class KubernetesRestartIT {
         assertThat(failedWrites).isEmpty();
     }
 
-    private static void aBadValueReachesOneAndIsUndone(Admin admin, String property, ServicePods pods) {
+    private static void aBadValueReachesOneAndIsUndone(Admin admin, String property, String value, ServicePods pods) {
         Map<String, Integer> before = pods.restarts();
 
-        Map<String, Integer> failedWrites = admin.underWrites(pods.name() + ": a bad value", FOUR_A_SECOND, () -> {
-            assertThat(admin.setWithRestart(property, BAD)).contains("has undone")
+        Map<String, Integer> failedWrites = admin.underWrites(pods.name() + ": " + value, FOUR_A_SECOND, () -> {
+            assertThat(admin.setWithRestart(property, value)).contains("has undone")
                     .endsWith("exit code 8");
             pods.awaitReady();
         });
@@ -128,7 +134,7 @@ class KubernetesRestartIT {
     private static void assertNoFailureSince(Map<String, Integer> before, ServiceReads reads) {
         Map<String, Integer> answers = reads.answersSince(before);
         System.out.println("answers before the first value: " + before + ", and since: " + answers);
-        assertThat(answers).containsOnlyKeys(DEPLOYED, GOOD);
+        assertThat(answers.keySet()).contains(DEPLOYED, GOOD).isSubsetOf(DEPLOYED, GOOD, NOT_LIVE);
     }
 
     /** Uses the store through the Service of its members. */

@@ -137,8 +137,7 @@ class ManifestsTest {
         long drain = Duration.parse("PT" + variable("QUARKUS_RAFT_CONFIG_RESTART_DRAIN_TIME").getValue()).toSeconds();
 
         assertThat(variable("QUARKUS_RAFT_CONFIG_RESTART_SUPERVISED").getValue()).isEqualTo("true");
-        long betweenProbes = Math.max(readiness.getPeriodSeconds(), readiness.getTimeoutSeconds());
-        assertThat(drain).isEqualTo(betweenProbes * readiness.getFailureThreshold() + readiness.getTimeoutSeconds() + 5);
+        assertThat(drain).isGreaterThan((long) readiness.getPeriodSeconds() * readiness.getFailureThreshold());
     }
 
     @Test
