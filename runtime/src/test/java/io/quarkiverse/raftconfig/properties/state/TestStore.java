@@ -24,12 +24,12 @@ import io.quarkiverse.raftconfig.properties.command.Transaction.Change;
 import io.quarkiverse.raftconfig.properties.state.Proposal.Options;
 
 /** A state machine that applies and publishes each write at once. Its log's time stands still at 0. */
-final class TestStore {
+public final class TestStore {
     private final ConfigState state = new ConfigState();
     private Transaction.Stamp stamp = Transaction.Stamp.NONE.showing(1_000);
     private boolean storesCauses;
 
-    static Change put(String name, String value) {
+    public static Change put(String name, String value) {
         return new Change(name, value, Expectation.none());
     }
 
@@ -61,7 +61,7 @@ final class TestStore {
         return state.published();
     }
 
-    ClientVisibleState visible() {
+    public ClientVisibleState visible() {
         return published().visible();
     }
 
@@ -77,7 +77,7 @@ final class TestStore {
     }
 
     /** Takes effect with the next write. */
-    void keepRevisions(int revisions) {
+    public void keepRevisions(int revisions) {
         stamp = stamp.keeping(new HistoryLimits(revisions, Long.MAX_VALUE, Long.MAX_VALUE));
     }
 
@@ -123,7 +123,7 @@ final class TestStore {
         state.replaceWith(right.state);
     }
 
-    long write(Change... changes) {
+    public long write(Change... changes) {
         return apply(byAnn(changes));
     }
 

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.Revision;
 import io.quarkiverse.raftconfig.fleet.checks.StartReports;
 import io.quarkiverse.raftconfig.fleet.checks.model.ApplicationBuild;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
@@ -52,8 +53,10 @@ final class MemberKnowledge implements StoreKnowledge {
 
     @Override
     public Set<String> writtenIn(long revision, ApplicationBuild build) {
-        return plain(Stream.ofNullable(state.findRevision(revision)).flatMap(it -> it.changes().stream()).map(it -> it.name())
-                .filter(readBy(build)));
+        ClientVisibleState own = stateFor(build);
+        Revision written = revision < own.oldestRevision() ? null : own.findRevision(revision);
+        return plain(
+                Stream.ofNullable(written).flatMap(it -> it.changes().stream()).map(it -> it.name()).filter(readBy(build)));
     }
 
     /** The history of an application's own names reaches back further than that of the whole store. */
@@ -77,6 +80,7 @@ final class MemberKnowledge implements StoreKnowledge {
     @Override
     public boolean hasGoodStart(ApplicationBuild build, long revision) {
         InstanceStart good = starts.lastGoodOfReplica(build);
-        return good != null && good.build().equals(build) && good.revision() >= revision;
+        // The table keeps one good start for all builds with these profiles, so a later one of another build must count.
+        return good != null && good.revision() >= revision;
     }
 }
