@@ -89,7 +89,7 @@ public class RaftConfigRecorder {
 
     /** Recorded at static init, for a packaged application. */
     public void release(long checksum) {
-        ThisProcess.hasRelease(checksum);
+        ThisProcess.setRelease(checksum);
     }
 
     /** Recorded before {@link #configurationIsComplete}, which finds the names to which these refer. */

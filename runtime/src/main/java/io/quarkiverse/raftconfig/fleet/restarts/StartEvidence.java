@@ -34,8 +34,15 @@ final class StartEvidence {
         this.probation = probation;
         this.failures = store.failedStarts().stream()
                 .filter(it -> it.build().application().equals(group.application()))
-                .map(it -> ended.stream().anyMatch(away -> away.hasSlotOf(it.origin())) ? it.asOfReplica() : it)
+                .map(it -> ended.stream().anyMatch(away -> isOfSuccessor(it, away)) ? it.asOfReplica() : it)
                 .filter(it -> !it.isOfJob()).toList();
+    }
+
+    /** A job may share the slot. It has then begun before the departure, or runs beside the real successor. */
+    private boolean isOfSuccessor(InstanceStart start, Away away) {
+        return away.hasSlotOf(start.origin()) && start.beganAtMillis() >= away.sinceMillis()
+                && group.select(it -> it.isReplica() && away.hasSlotOf(it.origin()) && it.process() != away.process())
+                        .isEmpty();
     }
 
     /** A start that has failed with the values of the restart, or with later ones; null if there is none. */

@@ -30,7 +30,7 @@ import io.quarkus.runtime.init.InitializationTaskRecorder;
 final class StartReporter {
     /** How the JDK names the thread that handles a signal. That thread runs until the process ends. */
     private static final Pattern SIGNAL_HANDLER = Pattern.compile("SIG[A-Z]+ handler");
-    /** While a liveness check is down, it runs so often in the time of a good start. */
+    /** How often a liveness check that is down is repeated within the time of a good start. */
     private static final int SAMPLES = 6;
 
     private final Fleet fleet;
@@ -61,7 +61,7 @@ final class StartReporter {
 
     /** @param revision of the values that the application reads first */
     synchronized void begin(ApplicationBuild build, long revision, ProcessOrigin.Role role) {
-        process.begins(givenName, role);
+        process.begin(givenName, build.profiles(), role);
         if (isReported) {
             open = new InstanceStart(new SecureRandom().nextLong(), build, fleet.node().status().nodeName(), revision,
                     fleet.node().clock().wallClockMillis(), 0, Outcome.OPEN);
@@ -75,7 +75,7 @@ final class StartReporter {
     }
 
     /**
-     * The source must know what it has lost if the process is killed. And a good start may turn out to be that of a replica.
+     * Sends the last report again with the new role, which decides how the store counts a kill or a good start.
      */
     private synchronized void reportRole() {
         if (reported != null) {
@@ -86,17 +86,21 @@ final class StartReporter {
     private synchronized void judgeAfter(Duration delay) {
         if (open != null) {
             later.accept(delay, () -> {
-                // A check that fails to answer does not count as down.
+                // A readiness check that fails to answer says nothing about the start.
                 var _ = CompletableFuture.completedFuture(process)
-                        .thenAcceptAsync(ThisProcess::checkHealth, fleet.node().workers())
-                        .whenComplete((checked, failure) -> judge());
+                        .thenApplyAsync(ThisProcess::checkHealth, fleet.node().workers())
+                        .whenComplete((checked, failure) -> judge(failure == null && checked.hasOpenChecks()));
             });
         }
     }
 
-    /** A process whose liveness check stays down has failed, but may still recover. */
-    private synchronized void judge() {
-        if (!process.liveness().isDown()) {
+    /**
+     * A process whose liveness check stays down has failed, but may still recover.
+     *
+     * @param hasOpenChecks whether it is not known yet if the process is live
+     */
+    private synchronized void judge(boolean hasOpenChecks) {
+        if (!hasOpenChecks && !process.liveness().isDown()) {
             report(Outcome.GOOD);
             return;
         }
@@ -115,7 +119,7 @@ final class StartReporter {
     synchronized void applicationStops() {
         if (process.hasRunObservers()) {
             // A short run method may have returned before the next poll.
-            process.hasStarted();
+            process.markRunBegun();
         }
         if (open != null) {
             report(endsByItself() ? outcomeOfExit() : process.liveness().staysDown() ? Outcome.FAILED : Outcome.STOPPED);

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -54,7 +55,7 @@ public final class ThisProcess implements ProcessLife {
         this.liveness = new LivenessHistory(node.limits().goodStart().toMillis());
     }
 
-    public static void hasRelease(long checksum) {
+    public static void setRelease(long checksum) {
         release = checksum;
     }
 
@@ -70,10 +71,10 @@ public final class ThisProcess implements ProcessLife {
     }
 
     /** @param givenName of the node; empty if it is another one at each start */
-    void begins(String givenName, Role first) {
+    void begin(String givenName, List<String> profiles, Role first) {
         role.set(first);
         // Without the options of the JVM, which may have secrets. A native executable may lack the command.
-        String place = String.join("\n", givenName, hostName(), System.getProperty("user.dir"),
+        String place = String.join("\n", givenName, profiles.toString(), hostName(), System.getProperty("user.dir"),
                 System.getProperty("sun.java.command", ""), String.join("\n", ProcessArguments.get()),
                 String.valueOf(first == Role.JOB));
         slot = UUID.nameUUIDFromBytes(place.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
@@ -99,7 +100,7 @@ public final class ThisProcess implements ProcessLife {
         awaitPorts(() -> {
             onOpen.run();
             if (role.get() != Role.REPLICA) {
-                hasStarted();
+                markRunBegun();
                 onRole.run();
                 awaitReplica(onRole);
             }
@@ -107,7 +108,7 @@ public final class ThisProcess implements ProcessLife {
     }
 
     /** Quarkus has completed the start, and calls the {@code run} method next. */
-    void hasStarted() {
+    void markRunBegun() {
         role.compareAndSet(Role.UNDECIDED, Role.JOB);
     }
 

@@ -265,6 +265,22 @@ class RestartRulesTest {
     }
 
     @Test
+    void aJobInTheSameSlotIsNotTheSuccessor() {
+        // given a job that has failed before the restart
+        followers("abc");
+        fails(4, new ProcessOrigin('c', 1, Role.JOB), Outcome.EXITED);
+        now += 1_000;
+        exit("c");
+        assertThat(step().state()).isEqualTo(State.RUNNING);
+
+        // when it fails again while the successor runs
+        successor(10_000, List.of(), List.of());
+        fails(4, new ProcessOrigin('c', 1, Role.JOB), Outcome.EXITED);
+
+        assertThat(step().state()).isEqualTo(State.RUNNING);
+    }
+
+    @Test
     void otherFailuresStopTheRestartButAreNotEvidence() {
         followers("abc");
         exit("c");
