@@ -206,7 +206,7 @@ class RestartCommandTest {
     void whatIsNotKnownAboutAnEarlierVersionIsSaid() {
         store.at("/restarts", RestartAnswers.step("done", ",'instances':[{'node':'kiosk-1','readinessOnly':true}]"));
 
-        assertThat(user.run("restart", "--yes").success()).contains("it is not known whether these are live: kiosk-1.");
+        assertThat(user.run("restart", "--yes").success()).contains("is not known, because of an earlier version: kiosk-1.");
     }
 
     @Test

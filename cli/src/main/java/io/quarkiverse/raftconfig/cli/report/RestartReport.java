@@ -69,7 +69,7 @@ public final class RestartReport {
         List<String> nodes = response.list("instances").stream().filter(it -> it.isTrue("readinessOnly"))
                 .map(it -> it.text("node")).toList();
         return nodes.isEmpty() ? List.of()
-                : List.of("! Because of an earlier version, it is not known whether these are live: "
+                : List.of("! The liveness of these instances is not known, because of an earlier version: "
                         + String.join(", ", nodes) + ".");
     }
 

@@ -60,13 +60,13 @@ final class AutomaticUndo {
             lines.add("  It was restarted for " + String.join(", ", conditions.waitingNames()) + ".");
         }
         lines.addAll(undo.lines);
-        Json outcome = result.with("undo", undo.json);
         if (undo.json.text("state").equals("undone") && result.has("brokenInstance")) {
             // The second restart takes minutes, and the user may interrupt it.
             context.terminal().note(lines);
-            return RestartOutcome.failed(outcome, restartAgain(result, undo.json.at("response")));
+            Json again = steps.completeFor(undo.json.at("response").at("revision"));
+            return RestartOutcome.failed(result.with("undo", undo.json.with("restart", again)), describe(result, again));
         }
-        return RestartOutcome.failed(outcome, lines);
+        return RestartOutcome.failed(result.with("undo", undo.json), lines);
     }
 
     private Optional<String> obstacle(Json result) {
@@ -118,8 +118,7 @@ final class AutomaticUndo {
                         .orElse("The instance") + " comes back by itself, with the earlier values.";
     }
 
-    private List<String> restartAgain(Json result, Json undone) {
-        Json again = steps.completeFor(undone.at("revision"));
+    private List<String> describe(Json result, Json again) {
         return List.of(RestartSteps.isDone(again) ? "All instances use the earlier values."
                 : result.text("brokenInstance") + " may still run with the undone values. "
                         + String.join(" ", steps.explain(again)));
