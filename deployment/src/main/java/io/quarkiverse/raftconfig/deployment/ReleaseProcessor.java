@@ -40,7 +40,7 @@ class ReleaseProcessor {
         recorder.release(checksum(String.join("\n", parts).getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static void addFiles(PathTree files, SortedSet<String> parts) {
+    static void addFiles(PathTree files, SortedSet<String> parts) {
         files.walk(file -> {
             // These have the time of the build, or name the tools.
             String name = file.getRelativePath("/");
