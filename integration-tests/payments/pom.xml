@@ -109,7 +109,7 @@
                                 <quarkus.kubernetes.replicas>6</quarkus.kubernetes.replicas>
                                 <quarkus.kubernetes.readiness-probe.period>2s</quarkus.kubernetes.readiness-probe.period>
                                 <quarkus.kubernetes.startup-probe.period>2s</quarkus.kubernetes.startup-probe.period>
-                                <quarkus.kubernetes.startup-probe.failure-threshold>150</quarkus.kubernetes.startup-probe.failure-threshold>
+                                <quarkus.kubernetes.resources.requests.cpu>100m</quarkus.kubernetes.resources.requests.cpu>
                             </properties>
                         </configuration>
                     </execution>
