@@ -1,8 +1,11 @@
 package io.quarkiverse.raftconfig.fleet.restarts;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -20,6 +23,8 @@ import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
 public record RestartGroup(String application, long revision, Members members, List<Instance> answers) {
 
     private static final int LISTED_MAX = 5;
+    private static final String BY_HAND = "To restart by hand, stop and start one instance at a time, such as with "
+            + "kubectl rollout restart.";
 
     /**
      * The members by their names, as a leader has confirmed them.
@@ -121,6 +126,42 @@ public record RestartGroup(String application, long revision, Members members, L
             return "the other instances have an earlier version of the extension, and don't report whether they are ready";
         }
         return null;
+    }
+
+    /**
+     * Sentences about the instances that a finished restart has not reached.
+     *
+     * @param hadAllMembers whether all members answered at its beginning
+     */
+    List<String> leftOut(boolean hadAllMembers) {
+        SortedMap<String, List<String>> byReason = new TreeMap<>();
+        for (Instance instance : instances()) {
+            String reason = whyLeftOut(instance);
+            if (reason != null) {
+                byReason.computeIfAbsent(reason, it -> new ArrayList<>()).add(instance.node());
+            }
+        }
+        List<String> sentences = new ArrayList<>();
+        byReason.forEach(
+                (reason, nodes) -> sentences.add("Not restarted: " + listed(nodes) + ", because " + reason + "."));
+        if (!sentences.isEmpty()) {
+            sentences.add(BY_HAND);
+        }
+        if (!hadAllMembers && !missingMembers().isEmpty()) {
+            sentences.add("Instances that follow these members are not counted, because the members have not answered: "
+                    + listed(missingMembers()) + ".");
+        }
+        return sentences;
+    }
+
+    private @Nullable String whyLeftOut(Instance instance) {
+        if (isEarlier(instance)) {
+            return "an earlier version of the extension can't restart itself. Update it, and set "
+                    + "quarkus.raft-config.restart.supervised";
+        } else if (instance.support() == Support.PINNED) {
+            return "quarkus.raft-config.startup.values keeps the old values. Remove that setting";
+        }
+        return instance.needsRestart() ? whyByHand(instance) : null;
     }
 
     static boolean isEarlier(Instance instance) {

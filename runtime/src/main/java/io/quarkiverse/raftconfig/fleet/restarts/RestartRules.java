@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -31,9 +29,6 @@ public final class RestartRules {
 
     /** The progress lists them, and must fit into a request. */
     private static final int AT_ONCE_MAX = 20;
-
-    private static final String BY_HAND = "To restart by hand, stop and start one instance at a time, such as with "
-            + "kubectl rollout restart.";
 
     /** Of two departures that exclude each other, the first one goes on. */
     private static final Comparator<Instance> PRECEDENCE = Comparator.comparing(Instance::stage).reversed()
@@ -216,7 +211,8 @@ public final class RestartRules {
     }
 
     private RestartStep awaitRetry(InstanceStart failure) {
-        String reason = failure.node() + " has failed to start with a value that still waits, and no start has succeeded since";
+        String reason = failure.node() + " has failed to start with a value that the other instances would get, "
+                + "and has not started since";
         return !isLate() ? waitBecause(reason)
                 : failed(reason + ". Undo or correct the value, or start one instance by hand to test it.",
                         new Failure(failure, null, false));
@@ -226,11 +222,12 @@ public final class RestartRules {
     private @Nullable String unproven() {
         List<String> trying = probation.trying().stream().map(Instance::node).toList();
         if (!trying.isEmpty()) {
-            return RestartGroup.listed(trying) + " must first run for the time of a good start";
+            return RestartGroup.listed(trying) + " must first run for " + terms.goodStartMillis() / 1000
+                    + " seconds with the new values";
         }
         Away first = progress.first();
         return first == null || isReplacedByRollout(first) ? null
-                : "no process in place of " + first.node() + " has had a good start";
+                : "no new process in place of " + first.node() + " has stayed healthy for long enough";
     }
 
     /** Whether all instances are there, and none has the release of {@code first} any more. */
@@ -350,39 +347,13 @@ public final class RestartRules {
     }
 
     private RestartStep finish() {
-        SortedMap<String, List<String>> byReason = new TreeMap<>();
-        for (Instance instance : group.instances()) {
-            String reason = whyLeftOut(instance);
-            if (reason != null) {
-                byReason.computeIfAbsent(reason, it -> new ArrayList<>()).add(instance.node());
-            }
-        }
-        List<String> sentences = new ArrayList<>();
-        byReason.forEach(
-                (reason, nodes) -> sentences.add("Not restarted: " + RestartGroup.listed(nodes) + ", because " + reason + "."));
-        if (!sentences.isEmpty()) {
-            sentences.add(BY_HAND);
-        }
-        if (!Objects.requireNonNull(progress.before()).isComplete() && !group.missingMembers().isEmpty()) {
-            sentences.add("Instances that follow these members are not counted, because the members have not answered: "
-                    + RestartGroup.listed(group.missingMembers()) + ".");
-        }
+        List<String> sentences = group.leftOut(Objects.requireNonNull(progress.before()).isComplete());
         if (!sentences.isEmpty()) {
             return end(State.INCOMPLETE, String.join(" ", sentences));
         }
         int count = group.instances().size();
         return end(State.DONE,
                 (count == 1 ? "The instance uses" : "All " + count + " instances use") + " revision " + group.revision() + ".");
-    }
-
-    private @Nullable String whyLeftOut(Instance instance) {
-        if (RestartGroup.isEarlier(instance)) {
-            return "an earlier version of the extension can't restart itself. Update it, and set "
-                    + "quarkus.raft-config.restart.supervised";
-        } else if (instance.support() == Support.PINNED) {
-            return "quarkus.raft-config.startup.values keeps the old values. Remove that setting";
-        }
-        return instance.needsRestart() ? group.whyByHand(instance) : null;
     }
 
     /** The time of a good start does not count, because no deadline can shorten it. */

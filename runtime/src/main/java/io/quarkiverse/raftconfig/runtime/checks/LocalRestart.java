@@ -86,16 +86,17 @@ public final class LocalRestart {
                 .handle((found, failure) -> List.of(instance(failure == null ? found : Condition.UNKNOWN)));
     }
 
-    private record Condition(Health health, Set<String> oldValues, List<String> changed, CheckedHealth checked,
+    private record Condition(Health health, Set<String> oldValues, List<String> changed, Checks checks,
             List<String> failedBeans) {
-        static final Condition UNKNOWN = new Condition(Health.UNKNOWN, Set.of(), List.of(), CheckedHealth.NOT_READY, List.of());
+        static final Condition UNKNOWN = new Condition(Health.UNKNOWN, Set.of(), List.of(),
+                new Checks(CheckedHealth.NOT_READY, 0, 0), List.of());
     }
 
-    private Condition condition(CheckedHealth checked) {
+    private Condition condition(Checks checked) {
         Set<String> oldValues = application.oldValues().get();
         List<String> changed = application.changed().get().filter(it -> !oldValues.contains(it))
                 .limit(InstanceDetails.NAMES_MAX).toList();
-        return new Condition(health(checked.isReady()), oldValues, changed, checked, application.failedBeans().get());
+        return new Condition(health(checked.health.isReady()), oldValues, changed, checked, application.failedBeans().get());
     }
 
     /**
@@ -104,18 +105,18 @@ public final class LocalRestart {
      *
      * @return fails if there is no recent result, because a load balancer may wait longer for slow checks
      */
-    private synchronized CompletableFuture<CheckedHealth> checkedHealth(long timeoutMillis) {
+    private synchronized CompletableFuture<Checks> checkedHealth(long timeoutMillis) {
         if (checks.isDone()) {
             checks = CompletableFuture.completedFuture(life).thenApplyAsync(this::check, threads)
                     .exceptionally(failure -> CheckedHealth.NOT_READY)
-                    .thenAccept(health -> lastChecks = new Checks(health, now()));
+                    .thenAccept(health -> lastChecks = new Checks(health, life.probationMillis(), now()));
         }
         return checks.copy().completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS).thenApply(done -> {
             Checks last = lastChecks;
             if (last == null || now() - last.atMillis > node.limits().exitOrderMillis()) {
                 throw new IllegalStateException("the health checks have not answered yet");
             }
-            return last.health;
+            return last;
         });
     }
 
@@ -129,7 +130,8 @@ public final class LocalRestart {
         }
     }
 
-    private record Checks(CheckedHealth health, long atMillis) {
+    /** @param probationMillis at that time. A check that was down must not be shown with a probation that has ended since */
+    private record Checks(CheckedHealth health, long probationMillis, long atMillis) {
     }
 
     private Health health(boolean isReady) {
@@ -142,8 +144,10 @@ public final class LocalRestart {
     }
 
     private Instance instance(Condition condition) {
-        var details = new InstanceDetails(life.origin(), life.probationMillis(), departure.drainMillis(),
-                condition.changed, condition.checked.downChecks(), condition.failedBeans, condition.checked.hasOpenChecks());
+        CheckedHealth checked = condition.checks.health;
+        long probationMillis = checked.downChecks().isEmpty() ? life.probationMillis() : condition.checks.probationMillis;
+        var details = new InstanceDetails(life.origin(), probationMillis, departure.drainMillis(), condition.changed,
+                checked.downChecks(), condition.failedBeans, checked.hasOpenChecks());
         Departure.Position position = departure.position(now());
         return new Instance(process, node.status().nodeName(), application.build(), !node.isFollower(), support(),
                 condition.health, application.startRevision(), List.copyOf(condition.oldValues), position.stage(),

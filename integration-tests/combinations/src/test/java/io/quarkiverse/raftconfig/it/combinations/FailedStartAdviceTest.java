@@ -55,7 +55,7 @@ class FailedStartAdviceTest {
     /** To the leader, so that the member which answers has got the report from another one. */
     private void report(Outcome outcome, @Nullable StartInputs inputs) {
         installation.get(reportsOf(installation.leader()).add(List.of(new InstanceStart(++starts, ORDERS, "pod",
-                installation.revision(), installation.now().toEpochMilli(), 0, outcome, inputs))));
+                installation.revision(), installation.now().toEpochMilli(), 0, outcome, inputs, null))));
         installation.time().passMillis(2_000);
     }
 

@@ -297,7 +297,7 @@ class WebhookEventsTest {
         var build = new ApplicationBuild(application, "1", List.of(application, "prod"));
         installation.get(((MemberFleet) installation.member().fleet()).applications().starts().add(List
                 .of(new InstanceStart(id, build, "pod", installation.revision(), installation.now().toEpochMilli(), 0,
-                        outcome, inputs))));
+                        outcome, inputs, null))));
         installation.time().passMillis(2_000);
     }
 
