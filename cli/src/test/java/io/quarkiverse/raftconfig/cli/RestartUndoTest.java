@@ -57,6 +57,14 @@ class RestartUndoTest {
     }
 
     @Test
+    void theUndoIsMadeAlthoughTheFailingMemberGetsTheFirstReadOfTheRevision() {
+        store.at("/revisions/4", problem(503, "unavailable"),
+                json("{'revision':4,'changes':[{'name':'zone','type':'UPDATE','old':'UTC','value':'Paris'}]}"));
+
+        assertThat(set().failure(8)).contains("has undone revision 4.");
+    }
+
+    @Test
     void anInstanceThatStillRunsIsRestartedAfterTheUndo() {
         store.at("/restarts", running("a"), step("failed", ",'brokenInstance':'kiosk-2','firstStartFailed':true"), running("b"),
                 RestartAnswers.done());

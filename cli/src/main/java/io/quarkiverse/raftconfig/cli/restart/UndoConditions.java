@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quarkiverse.raftconfig.cli.client.CommandFailure;
 import io.quarkiverse.raftconfig.cli.client.Json;
 import io.quarkiverse.raftconfig.cli.client.Request;
 import io.quarkiverse.raftconfig.cli.client.StoreClient;
@@ -36,8 +37,16 @@ final class UndoConditions {
         this.application = application;
         this.before = before;
         this.waitingNames = waitingNames;
-        this.recorded = written.made().isEmpty() ? List.of()
-                : store.tryToRead(Request.get("revisions", revision())).list("changes");
+        this.recorded = written.made().isEmpty() ? List.of() : readChanges(store, revision());
+    }
+
+    /** It is repeated, because a load balancer may still send it to the member that has failed. Empty if it fails. */
+    private static List<Json> readChanges(StoreClient store, String revision) {
+        try {
+            return store.send(Request.get("revisions", revision)).json().list("changes");
+        } catch (CommandFailure failure) {
+            return List.of();
+        }
     }
 
     String revision() {
