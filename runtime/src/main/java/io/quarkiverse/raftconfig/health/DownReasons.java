@@ -20,7 +20,7 @@ record DownReasons(HealthDataSource health, NodeStatus status) {
     @Nullable
     String notReady() {
         if (health.isLeaving() && stopping() == null) {
-            return "the instance is about to restart for new values";
+            return "the instance is about to restart for new values, or is not live with them";
         }
         String reason = switch (health.readiness()) {
             case LEADER -> notCurrent();

@@ -241,6 +241,24 @@ public final class StoreClient {
         }
     }
 
+    /**
+     * As {@link #send}, but also repeats a refused connection until the timeout. For a store that has just answered, because
+     * its load balancer may still choose a member that has ended.
+     */
+    public Response sendDespiteOutage(Request request) {
+        long deadline = deadline();
+        while (true) {
+            try {
+                return send(request);
+            } catch (CommandFailure failure) {
+                if (failure.exitCode() != ExitCode.NOT_REACHABLE || System.nanoTime() - deadline > 0) {
+                    throw failure;
+                }
+            }
+            moveOn();
+        }
+    }
+
     /** Lets the next request begin at the next address, after a pause. */
     public void moveOn() {
         current = (current + 1) % addresses.size();

@@ -98,7 +98,7 @@ final class AutomaticUndo {
     private Undo undo(Json result) {
         Json response;
         try {
-            response = context.store().send(request()).json();
+            response = context.store().sendDespiteOutage(request()).json();
         } catch (CommandFailure failure) {
             return failed(failure);
         }

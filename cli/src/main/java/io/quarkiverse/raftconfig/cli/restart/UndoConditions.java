@@ -40,10 +40,10 @@ final class UndoConditions {
         this.recorded = written.made().isEmpty() ? List.of() : readChanges(store, revision());
     }
 
-    /** It is repeated, because a load balancer may still send it to the member that has failed. Empty if it fails. */
+    /** Empty if the revision can't be read. */
     private static List<Json> readChanges(StoreClient store, String revision) {
         try {
-            return store.send(Request.get("revisions", revision)).json().list("changes");
+            return store.sendDespiteOutage(Request.get("revisions", revision)).json().list("changes");
         } catch (CommandFailure failure) {
             return List.of();
         }

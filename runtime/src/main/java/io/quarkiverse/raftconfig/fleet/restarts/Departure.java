@@ -36,6 +36,7 @@ public final class Departure {
     private long claim;
     private long sinceMillis;
     private long checkMillis;
+    private long asideUntilMillis = Long.MIN_VALUE;
 
     /**
      * @param quickDrainMillis the drain time if the health checks answer at once
@@ -70,8 +71,16 @@ public final class Departure {
     }
 
     /** Whether the readiness check must be down. */
-    public boolean hasLeftLoadBalancer(long now) {
-        return position(now).stage().compareTo(Stage.DRAINING) >= 0;
+    public synchronized boolean hasLeftLoadBalancer(long now) {
+        return now < asideUntilMillis || position(now).stage().compareTo(Stage.DRAINING) >= 0;
+    }
+
+    /**
+     * Keeps a new process out of the load balancer while a restart finds it not live, because its supervisor may kill it
+     * without a drain. That ends by itself if the restart asks no more.
+     */
+    public synchronized void standAside(long now, boolean isNeeded) {
+        asideUntilMillis = isNeeded ? now + orderMillis : Long.MIN_VALUE;
     }
 
     /** Returns whether the order has changed the stage. */

@@ -22,6 +22,11 @@ public final class LivenessHistory {
         return PATIENCE_IN_GOOD_STARTS * goodStartMillis;
     }
 
+    /** Whether a process of this age may still be on its first probation. */
+    public static boolean isNew(long uptimeMillis, long goodStartMillis) {
+        return uptimeMillis <= goodStartMillis + patienceMillis(goodStartMillis);
+    }
+
     /** @param now monotonic milliseconds */
     public synchronized void add(long now, boolean isUp) {
         // The checks may have been up for most of a long gap between two samples.

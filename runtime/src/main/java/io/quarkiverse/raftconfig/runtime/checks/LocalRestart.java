@@ -22,6 +22,7 @@ import io.quarkiverse.raftconfig.fleet.restarts.Instance;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Health;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance.Support;
 import io.quarkiverse.raftconfig.fleet.restarts.InstanceDetails;
+import io.quarkiverse.raftconfig.fleet.restarts.LivenessHistory;
 import io.quarkiverse.raftconfig.fleet.trials.CheckedHealth;
 import io.quarkiverse.raftconfig.messages.RaftConfigLog;
 
@@ -124,7 +125,11 @@ public final class LocalRestart {
         long begin = now();
         try {
             CheckedHealth own = process.checkHealth();
-            return own.isReady() && !application.isAdmitted().getAsBoolean() ? own.and(CheckedHealth.NOT_READY) : own;
+            boolean standsAside = !own.downChecks().isEmpty() && application.oldValues().get().isEmpty()
+                    && LivenessHistory.isNew(process.uptimeMillis(), node.limits().goodStart().toMillis());
+            departure.standAside(now(), standsAside);
+            return own.isReady() && (standsAside || !application.isAdmitted().getAsBoolean()) ? own.and(CheckedHealth.NOT_READY)
+                    : own;
         } finally {
             departure.checksTook(now(), now() - begin);
         }

@@ -50,6 +50,17 @@ class DepartureTest {
         assertThat(departure.drainMillis()).isEqualTo(9_040);
     }
 
+    @Test
+    void aProcessThatIsNotLiveStandsAsideUntilItIsOrTheRestartHasEnded() {
+        departure.standAside(0, true);
+        assertThat(departure.hasLeftLoadBalancer(59_000)).isTrue();
+        assertThat(departure.hasLeftLoadBalancer(60_000)).isFalse();
+
+        departure.standAside(70_000, true);
+        departure.standAside(71_000, false);
+        assertThat(departure.hasLeftLoadBalancer(71_000)).isFalse();
+    }
+
     private void drain() {
         assertThat(departure.obey(0, new ExitOrder(1, 0, Kind.CLAIM))).isTrue();
         assertThat(departure.obey(0, new ExitOrder(1, 1, Kind.DRAIN))).isTrue();

@@ -29,7 +29,7 @@ class KubernetesRestartIT {
     private static final String DEPLOYED = "UTC";
     private static final String GOOD = "Europe/Paris";
     private static final String BAD = "Europe/Hamburg";
-    /** The shop starts with it and serves requests, but fails its liveness check. */
+    /** The shop starts with it, but fails its liveness check. */
     private static final String NOT_LIVE = "+01:00";
 
     private static StoreOnKubernetes store;
