@@ -82,6 +82,11 @@ public final class StartReports {
         return table.allFailures(loop.nowMillis(), doAllAnswer()).stream().filter(it -> !isAbandoned(it)).toList();
     }
 
+    /** As {@link StartTable#expected}. */
+    public synchronized List<InstanceStart> expected() {
+        return table.expected();
+    }
+
     private boolean doAllAnswer() {
         return members.values().stream().noneMatch(it -> it.isSilent);
     }

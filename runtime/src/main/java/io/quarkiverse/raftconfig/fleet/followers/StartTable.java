@@ -50,7 +50,7 @@ public final class StartTable {
     public void add(long now, InstanceStart reported) {
         Group group = new Group(reported.build().application(), reported.build().profiles());
         NavigableMap<InstanceStart, Entry> starts = groups.computeIfAbsent(group, it -> new TreeMap<>(InstanceStart.ORDER));
-        InstanceStart start = isInSlotOfFailedReplica(reported, starts) ? reported.asOfReplica() : reported;
+        InstanceStart start = isInSlotOfReplica(reported, starts) ? reported.asOfReplica() : reported;
         InstanceStart good = goodOf(starts);
         Entry known = starts.get(start);
         if ((good != null && InstanceStart.ORDER.compare(start, good) < 0) || (known != null && !start.replaces(known.start))) {
@@ -73,10 +73,13 @@ public final class StartTable {
         }
     }
 
-    /** A replica that fails again and again may never get far enough to show that it is one. */
-    private static boolean isInSlotOfFailedReplica(InstanceStart start, NavigableMap<InstanceStart, Entry> starts) {
+    /**
+     * A replica that fails, again or in place of one that a restart has ended, may not get far enough to show that it is one.
+     */
+    private static boolean isInSlotOfReplica(InstanceStart start, NavigableMap<InstanceStart, Entry> starts) {
         return !start.isOfReplica() && isFailure(start) && starts.values().stream().map(Entry::start)
-                .anyMatch(it -> isFailure(it) && Objects.equals(it.origin(), start.asOfReplica().origin()));
+                .filter(it -> isFailure(it) || (it.isExpected() && InstanceStart.ORDER.compare(it, start) < 0))
+                .anyMatch(it -> Objects.equals(it.origin(), start.asOfReplica().origin()));
     }
 
     private static boolean isFailure(InstanceStart start) {
@@ -118,6 +121,14 @@ public final class StartTable {
     public @Nullable InstanceStart earliestOfGroup(ApplicationBuild build) {
         NavigableMap<InstanceStart, Entry> starts = groups.get(new Group(build.application(), build.profiles()));
         return starts == null ? null : Objects.requireNonNullElse(lastGoodOfJob(starts), starts.firstEntry().getValue().start);
+    }
+
+    /** The {@link InstanceStart#expected} starts in whose slots no later start has ended. */
+    public List<InstanceStart> expected() {
+        return groups.values().stream().flatMap(starts -> starts.values().stream().map(Entry::start)
+                .filter(it -> it.isExpected() && starts.tailMap(it, false).values().stream().map(Entry::start).noneMatch(
+                        later -> later.outcome() != Outcome.OPEN && Objects.equals(later.asOfReplica().origin(), it.origin()))))
+                .toList();
     }
 
     /** Rises with each change. */

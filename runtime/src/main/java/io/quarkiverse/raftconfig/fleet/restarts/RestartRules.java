@@ -29,6 +29,8 @@ public final class RestartRules {
 
     /** The progress lists them, and must fit into a request. */
     private static final int AT_ONCE_MAX = 20;
+    /** How long the successor of a follower is expected, in times of a good start: five minutes. */
+    private static final int EXPECTED_GOOD_STARTS = 10;
 
     /** Of two departures that exclude each other, the first one goes on. */
     private static final Comparator<Instance> PRECEDENCE = Comparator.comparing(Instance::stage).reversed()
@@ -238,9 +240,13 @@ public final class RestartRules {
                 .isEmpty();
     }
 
-    /** An instance that is not healthy goes first. The caller's connection may end with its member. */
+    /**
+     * An instance that is not healthy goes first, and then one whose failure would be evidence. The caller's
+     * connection may end with its member.
+     */
     private Comparator<Instance> order() {
         return Comparator.<Instance, Boolean> comparing(it -> it.isAtLeast(Health.READY)).thenComparing(probation::isHealthy)
+                .thenComparing(Instance::lacksDetails)
                 .thenComparing(it -> it.isMember() && it.node().equals(group.members().self()))
                 .thenComparing(Instance::node, Comparator.reverseOrder()).thenComparingLong(Instance::process);
     }
@@ -256,9 +262,27 @@ public final class RestartRules {
         } else if (group.instances().size() < before.instances()) {
             return "only " + group.instances().size() + " of " + before.instances() + " instances are connected";
         }
+        List<String> expected = expectedFromOtherRestarts();
+        if (!expected.isEmpty()) {
+            return "an earlier restart has ended " + RestartGroup.listed(expected) + ", and no new process runs in its place";
+        }
         List<String> unhealthy = probation.unhealthy().stream().map(Instance::node).toList();
         return unhealthy.isEmpty() ? null
                 : "these have the new values, but are not healthy: " + RestartGroup.listed(unhealthy);
+    }
+
+    /** They may be trying the values. The wait has a limit, because they may have been removed since. */
+    private List<String> expectedFromOtherRestarts() {
+        return store.expectedStarts().stream()
+                .filter(it -> it.build().application().equals(group.application())
+                        && now - it.beganAtMillis() < EXPECTED_GOOD_STARTS * terms.goodStartMillis()
+                        && ended.stream().noneMatch(away -> away.hasSlotOf(it.origin()))
+                        && group.select(instance -> isInSlotOf(it, instance)).isEmpty())
+                .map(InstanceStart::node).toList();
+    }
+
+    private static boolean isInSlotOf(InstanceStart start, Instance instance) {
+        return start.origin() != null && instance.origin() != null && start.origin().slot() == instance.origin().slot();
     }
 
     private RestartStep claim(List<Instance> candidates) {

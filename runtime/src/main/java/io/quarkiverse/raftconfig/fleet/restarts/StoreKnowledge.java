@@ -26,6 +26,9 @@ public interface StoreKnowledge {
     /** Of all applications, since the last good start of a replica. The latest first, for each set of profiles. */
     List<InstanceStart> failedStarts();
 
+    /** Of all applications: the successors of followers that a restart has ended, if their starts have not ended. */
+    List<InstanceStart> expectedStarts();
+
     /** Whether an instance of {@code build} has reported a good start with {@code revision}, or with a later one. */
     boolean hasGoodStart(ApplicationBuild build, long revision);
 }

@@ -71,6 +71,18 @@ class StartTableTest {
     }
 
     @Test
+    void anExpectedStartReachesOtherMembersAndEndsWithAGoodOne() {
+        var frame = new FeedFrame.Starts(null,
+                List.of(InstanceStart.expected(7, ORDERS, "node", 20, 0, new ProcessOrigin(1, 1, Role.REPLICA))));
+
+        ((FeedFrame.Starts) FeedFrameCodec.decode(FeedFrameCodec.encode(frame))).others().forEach(it -> table.add(0, it));
+        assertThat(table.expected()).hasSize(1);
+
+        add(ORDERS, 20, GOOD);
+        assertThat(table.expected()).isEmpty();
+    }
+
+    @Test
     void theGoodStartOfAJobDoesNotHideThatOfAReplica() {
         InstanceStart good = add(ORDERS, 19, GOOD);
 

@@ -281,6 +281,34 @@ class RestartRulesTest {
     }
 
     @Test
+    void aNewRestartWaitsForTheFollowerThatAnEarlierOneHasEnded() {
+        // given a follower that has left for a restart whose caller is gone
+        followers("ab");
+        store.report(InstanceStart.expected('c', BUILD, "c", 4, now, new ProcessOrigin('c', 1, Role.REPLICA)));
+
+        // then no other one leaves
+        step();
+        assertThat(step().orders()).isEmpty();
+        assertThat(step().detail()).contains("an earlier restart has ended c");
+
+        // and the failure of its successor stops the restart, even if it looks like that of a job
+        fails(4, new ProcessOrigin('c', 1, Role.JOB), Outcome.EXITED);
+        assertThat(blamesWrite()).isFalse();
+    }
+
+    @Test
+    void aFollowerThatNeverComesBackDelaysRestartsOnlyForFiveMinutes() {
+        followers("ab");
+        store.report(InstanceStart.expected('c', BUILD, "c", 4, now, new ProcessOrigin('c', 1, Role.REPLICA)));
+
+        now += 300_000;
+        progress = RestartProgress.begin(store.cluster(), 4, now);
+
+        step();
+        assertThat(step().orders()).hasSize(1);
+    }
+
+    @Test
     void otherFailuresStopTheRestartButAreNotEvidence() {
         followers("abc");
         exit("c");

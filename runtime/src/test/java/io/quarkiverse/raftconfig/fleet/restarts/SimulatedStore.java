@@ -81,6 +81,11 @@ final class SimulatedStore implements StoreKnowledge {
     }
 
     @Override
+    public List<InstanceStart> expectedStarts() {
+        return starts.expected();
+    }
+
+    @Override
     public boolean hasGoodStart(ApplicationBuild build, long revision) {
         InstanceStart good = starts.lastGoodOfReplica(build);
         return good != null && good.revision() >= revision;

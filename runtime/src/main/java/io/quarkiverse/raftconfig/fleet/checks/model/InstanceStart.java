@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 public record InstanceStart(long id, ApplicationBuild build, String node, long revision, long beganAtMillis, long link,
         Outcome outcome, @Nullable StartInputs inputs, @Nullable ProcessOrigin origin) {
 
+    /** No connection has this number. */
+    private static final long EXPECTED_LINK = Long.MAX_VALUE;
+
     /** The earliest first. The revision counts most, because a start with older values says nothing about newer ones. */
     public static final Comparator<InstanceStart> ORDER = Comparator.comparingLong(InstanceStart::revision)
             .thenComparingLong(InstanceStart::beganAtMillis).thenComparingLong(InstanceStart::id);
@@ -39,6 +42,20 @@ public record InstanceStart(long id, ApplicationBuild build, String node, long r
         public boolean isFinal() {
             return this != OPEN && this != LOST;
         }
+    }
+
+    /**
+     * Stands for the successor of a follower that a restart has ended, so that other restarts know of it before it connects.
+     *
+     * @param process of that follower
+     */
+    public static InstanceStart expected(long process, ApplicationBuild build, String node, long revision, long now,
+            ProcessOrigin origin) {
+        return new InstanceStart(process, build, node, revision, now, EXPECTED_LINK, Outcome.OPEN, null, origin);
+    }
+
+    public boolean isExpected() {
+        return link == EXPECTED_LINK && outcome == Outcome.OPEN;
     }
 
     public InstanceStart(long id, ApplicationBuild build, String node, long revision, long beganAtMillis, long link,

@@ -78,6 +78,11 @@ final class MemberKnowledge implements StoreKnowledge {
     }
 
     @Override
+    public List<InstanceStart> expectedStarts() {
+        return starts.expected();
+    }
+
+    @Override
     public boolean hasGoodStart(ApplicationBuild build, long revision) {
         InstanceStart good = starts.lastGoodOfReplica(build);
         // The table keeps one good start for all builds with these profiles, so a later one of another build must count.

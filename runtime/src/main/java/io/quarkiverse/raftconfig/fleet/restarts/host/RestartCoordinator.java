@@ -15,6 +15,7 @@ import io.quarkiverse.raftconfig.cluster.ports.MemberStatus;
 import io.quarkiverse.raftconfig.fleet.checks.StartReports;
 import io.quarkiverse.raftconfig.fleet.checks.model.FailedStarts;
 import io.quarkiverse.raftconfig.fleet.checks.model.InstanceStart;
+import io.quarkiverse.raftconfig.fleet.checks.model.ProcessOrigin;
 import io.quarkiverse.raftconfig.fleet.followers.FeedRequest;
 import io.quarkiverse.raftconfig.fleet.restarts.ExitOrder;
 import io.quarkiverse.raftconfig.fleet.restarts.Instance;
@@ -103,9 +104,23 @@ public record RestartCoordinator(Node node, RollCalls rollCalls, StartReports st
         }
         group.instances().stream()
                 .filter(it -> step.orders().contains(new ExitOrder(it.process(), it.claim(), ExitOrder.Kind.EXIT)))
-                .forEach(it -> requester.ends(it, group));
+                .forEach(it -> {
+                    requester.ends(it, group);
+                    expectSuccessor(it, group);
+                });
         return call(group.application(), group.revision(), group.members(), step.orders())
                 .thenApply(it -> new RestartGroup(group.application(), group.revision(), group.members(), it).instances());
+    }
+
+    /** A member that is away is missed anyway. Of the followers, only the first matters, which tries the values. */
+    private void expectSuccessor(Instance ending, RestartGroup group) {
+        ProcessOrigin origin = ending.origin();
+        boolean isFirst = group.instances().stream().filter(it -> it.build().equals(ending.build()))
+                .allMatch(it -> it.needsRestart() || it.startRevision() < group.revision());
+        if (origin != null && !ending.isMember() && isFirst) {
+            var _ = starts.add(List.of(InstanceStart.expected(ending.process(), ending.build(), ending.node(), group.revision(),
+                    node.clock().wallClockMillis(), origin)));
+        }
     }
 
     private CompletionStage<List<Instance>> call(String application, long revision, RestartGroup.Members members,

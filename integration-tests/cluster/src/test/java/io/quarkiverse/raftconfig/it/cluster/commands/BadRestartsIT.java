@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -132,6 +133,25 @@ class BadRestartsIT {
 
         // when
         String printed = shell.run("raft-config restart --app orders --yes --accept downtime --restart-timeout 10s").failure(8);
+
+        // then
+        assertThat(printed).contains("a start has failed");
+        assertThat(orders).filteredOn(it -> orderedExits(it) > 0).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @ValueSource(strings = { "port", "run" })
+    void aRestartAfterAnInterruptedOneEndsNoSecondInstance(String fault) throws IOException {
+        // given a command that was killed when the first instance had exited
+        Process first = shell.start("exec " + SET + "launch.fails-by " + fault + " --restart", DIRECTORY.resolve("first.log"));
+        Awaitility.await().atMost(Cluster.START_TIMEOUT).pollInterval(Duration.ofMillis(50))
+                .until(() -> orders.stream().anyMatch(it -> orderedExits(it) > 0));
+        first.descendants().forEach(ProcessHandle::destroyForcibly);
+        first.destroyForcibly();
+
+        // when
+        String printed = shell.run("raft-config restart --app orders --yes --accept downtime").failure(8);
 
         // then
         assertThat(printed).contains("a start has failed");
