@@ -102,6 +102,13 @@ class RestartCommandTest {
         assertThat(store.writes()).extracting(Received::target).containsOnly("/restarts");
     }
 
+    @Test
+    void anInstanceThatRunsButIsBrokenGetsAWayBackBeforeItHasReportedThat() {
+        store.at("/restarts", running("a"), step("failed", ",'brokenInstance':'kiosk-2'"));
+
+        assertThat(user.run("restart", "--yes").failure(8)).contains("kiosk-2 still runs", "Undo or correct");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = { "timed-out", "needs-downtime", "incomplete", "of-a-later-version", "running" })
     void onlyDoneIsASuccess(String state) {
@@ -215,7 +222,7 @@ class RestartCommandTest {
         store.at("/restarts", problem(404, "not-found"));
 
         assertThat(user.run("set", "zone", "Paris", "--restart").failure(8)).contains("The store has an earlier version",
-                "kubectl rollout restart", "Revision 4 stays stored");
+                "kubectl rollout restart", "has not undone revision 4");
         assertThat(user.run("restart", "--app", "mail").failure(8)).contains("No instance of mail runs, or");
     }
 
@@ -233,7 +240,7 @@ class RestartCommandTest {
 
         User.Run run = user.run("set", "zone", "Paris", "--restart", "--json");
 
-        assertThat(run.failure(8)).contains("It is forbidden", "Revision 4 stays stored");
+        assertThat(run.failure(8)).contains("It is forbidden", "has not undone revision 4");
         assertThat(run.out()).hasLineCount(1).startsWith("{\"name\":\"zone\"").contains("\"state\":\"rejected\"");
     }
 }

@@ -92,7 +92,7 @@ final class AutomaticUndo {
             return new Undo(json, List.of());
         }
         return offering(json, SUSPICIOUS.contains(result.text("state")) ? notUndone(reason + ".")
-                : "Revision " + revision + " stays stored.");
+                : "The command has not undone revision " + revision + ".");
     }
 
     private Undo undo(Json result) {

@@ -81,6 +81,10 @@ public final class RequestedRestart {
         }
         List<String> lines = new ArrayList<>(steps.explain(result));
         lines.addAll(FailedStartsReport.withRemedies(result.at("failedStart"), context.commands().store()));
+        if (result.has("brokenInstance")) {
+            lines.add(result.text("brokenInstance") + " still runs with these values. Undo or correct them, and then run: "
+                    + context.restartCommand(running.option(application)));
+        }
         return RestartOutcome.failed(result, lines);
     }
 

@@ -255,7 +255,7 @@ public final class RestartRules {
     private @Nullable String awaited() {
         Before before = progress.before();
         if (!progress.away().isEmpty()) {
-            return "no new process is healthy in place of "
+            return "these instances are not back yet: "
                     + RestartGroup.listed(progress.away().stream().map(Away::node).toList());
         } else if (before == null || !group.unknown().isEmpty()) {
             return "the values of " + RestartGroup.listed(group.unknown()) + " are not known";
