@@ -75,7 +75,8 @@ class StartTableTest {
         var frame = new FeedFrame.Starts(null,
                 List.of(InstanceStart.expected(7, ORDERS, "node", 20, 0, new ProcessOrigin(1, 1, Role.REPLICA))));
 
-        ((FeedFrame.Starts) FeedFrameCodec.decode(FeedFrameCodec.encode(frame))).others().forEach(it -> table.add(0, it));
+        assertThat(FeedFrameCodec.decode(FeedFrameCodec.encode(frame))).isEqualTo(frame);
+        frame.others().forEach(it -> table.add(0, it));
         assertThat(table.expected()).hasSize(1);
 
         add(ORDERS, 20, GOOD);
