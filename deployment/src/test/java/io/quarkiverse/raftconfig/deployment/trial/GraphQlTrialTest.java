@@ -44,7 +44,8 @@ class GraphQlTrialTest extends TrialsWithTraffic {
 
         @Query
         public Uni<Integer> later() {
-            return Uni.createFrom().completionStage(CompletableFuture.supplyAsync(divisor::share));
+            // Not in the common pool: its class loader does not lead to the configuration of the application.
+            return Uni.createFrom().completionStage(CompletableFuture.supplyAsync(divisor::share, Thread::startVirtualThread));
         }
 
         @Query
