@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import io.quarkiverse.raftconfig.rest.ConfigResource;
 import io.quarkiverse.raftconfig.rest.Replica;
 import io.quarkiverse.raftconfig.testing.StoredState;
+import io.quarkus.builder.Version;
+import io.quarkus.maven.dependency.Dependency;
 import io.quarkus.runtime.Startup;
 import io.quarkus.test.ProdBuildResults;
 import io.quarkus.test.ProdModeTestResults;
@@ -50,6 +53,7 @@ class BlockedStopTest {
                             quarkus.virtual-threads.shutdown-timeout=1s
                             payments.api-key=test key
                             """), "application.properties"))
+            .setForcedDependencies(List.of(Dependency.of("io.quarkus", "quarkus-smallrye-health", Version.getVersion())))
             .setApplicationName("blocked-stop")
             .setRun(false);
 
