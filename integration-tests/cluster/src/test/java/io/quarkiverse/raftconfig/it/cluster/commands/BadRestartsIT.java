@@ -70,6 +70,10 @@ class BadRestartsIT {
             instance.start();
         }
         awaitOrders();
+        // An instance is ready a moment before the store knows its build, and until then nothing is undone.
+        Awaitility.await().atMost(Cluster.START_TIMEOUT).until(
+                () -> shell.run("curl -sSf -u admin:of-admin \"$RAFT_CONFIG_STORE/raft-config/v1/applications\"").json(),
+                census -> census.path("unknown").asInt() == 0 && census.findValuesAsText("name").contains("orders"));
     }
 
     @AfterEach
