@@ -177,6 +177,21 @@ class BadRestartsIT {
 
     @Test
     @Tag("long")
+    void aMigrationThatHasFailedWithTheValueDoesNotStopTheRestart() {
+        // given a job that has failed before its run method, where a replica's failure would count
+        shell.run(SET + "launch.fails-by nothing").success();
+        job.set("quarkus.init-and-exit", "true");
+        job.set("quarkus.http.limits.max-body-size", "much");
+        job.start();
+        Awaitility.await().atMost(Cluster.START_TIMEOUT)
+                .until(() -> shell.run("raft-config status").output().contains("did not start"));
+
+        // when, then
+        assertThat(shell.run("raft-config restart --app orders --yes").success()).contains("All 2 instances use revision");
+    }
+
+    @Test
+    @Tag("long")
     void aJobIsNeitherEndedNorASubstitute() {
         // given one replica, and a job with the old value
         orders.get(1).kill();
