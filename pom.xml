@@ -417,7 +417,7 @@
                         <tagNameFormat>@{project.version}</tagNameFormat>
                         <pushChanges>false</pushChanges>
                         <!-- That module has only tests, for a version of Quarkus that a release does not support. -->
-                        <preparationGoals>clean verify -pl !integration-tests/quarkus-4</preparationGoals>
+                        <preparationGoals>clean verify -pl !integration-tests/suites/quarkus-4</preparationGoals>
                     </configuration>
                 </plugin>
             </plugins>
@@ -675,7 +675,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- With -Dit.test, nothing but those tests: ./mvnw verify -Pstages -Dit.test=FailureIT -pl integration-tests/cluster -am -->
+            <!-- With -Dit.test, nothing but those tests: ./mvnw verify -Pstages -Dit.test=FailureIT -pl integration-tests/suites/cluster -am -->
             <id>chosen-integration-tests</id>
             <activation>
                 <property>

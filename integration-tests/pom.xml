@@ -12,20 +12,20 @@
     <name>Quarkus Raft Config - Integration Tests</name>
 
     <modules>
-        <module>stages</module>
-        <module>combinations</module>
-        <module>fuzzing</module>
+        <module>suites/stages</module>
+        <module>suites/combinations</module>
+        <module>suites/fuzzing</module>
         <module>app</module>
-        <module>orders</module>
-        <module>embedded</module>
-        <module>secured</module>
-        <module>starts</module>
-        <module>live</module>
-        <module>twins</module>
-        <module>cluster</module>
-        <module>benchmarks</module>
-        <module>console</module>
-        <module>keycloak</module>
+        <module>applications/orders</module>
+        <module>applications/embedded</module>
+        <module>applications/secured</module>
+        <module>applications/starts</module>
+        <module>applications/live</module>
+        <module>applications/twins</module>
+        <module>suites/cluster</module>
+        <module>suites/benchmarks</module>
+        <module>applications/console</module>
+        <module>applications/keycloak</module>
     </modules>
 
     <properties>
@@ -131,46 +131,46 @@
             <!-- Applications for the tests on Kubernetes. -->
             <id>kubernetes</id>
             <modules>
-                <module>ledger</module>
-                <module>payments</module>
-                <module>before-move</module>
-                <module>after-move</module>
+                <module>applications/ledger</module>
+                <module>applications/payments</module>
+                <module>applications/before-move</module>
+                <module>applications/after-move</module>
             </modules>
         </profile>
         <profile>
             <!-- Two applications without the extension, for OtherApplicationsIT. -->
             <id>other-applications</id>
             <modules>
-                <module>spring-boot</module>
-                <module>plain-quarkus</module>
+                <module>applications/spring-boot</module>
+                <module>applications/plain-quarkus</module>
             </modules>
         </profile>
         <profile>
             <!-- Only for the part of the same name, because it downloads a broker. -->
             <id>kafka</id>
             <modules>
-                <module>kafka</module>
+                <module>applications/kafka</module>
             </modules>
         </profile>
         <profile>
             <!-- The service of ConnectionsPageIT, in the part tutorials. -->
             <id>postgresql</id>
             <modules>
-                <module>postgresql</module>
+                <module>applications/postgresql</module>
             </modules>
         </profile>
         <profile>
             <!-- Only for the part of the same name, because it needs the libraries of Quarkus 4. -->
             <id>quarkus-4</id>
             <modules>
-                <module>quarkus-4</module>
+                <module>suites/quarkus-4</module>
             </modules>
         </profile>
         <profile>
             <!-- Only for the part of the same name, because its test needs the extensions in the local Maven repository. -->
             <id>codestart</id>
             <modules>
-                <module>codestart</module>
+                <module>suites/codestart</module>
             </modules>
         </profile>
         <profile>
@@ -182,16 +182,16 @@
                 </property>
             </activation>
             <modules>
-                <module>ledger</module>
-                <module>payments</module>
-                <module>before-move</module>
-                <module>after-move</module>
-                <module>spring-boot</module>
-                <module>plain-quarkus</module>
-                <module>postgresql</module>
-                <module>kafka</module>
-                <module>quarkus-4</module>
-                <module>codestart</module>
+                <module>applications/ledger</module>
+                <module>applications/payments</module>
+                <module>applications/before-move</module>
+                <module>applications/after-move</module>
+                <module>applications/spring-boot</module>
+                <module>applications/plain-quarkus</module>
+                <module>applications/postgresql</module>
+                <module>applications/kafka</module>
+                <module>suites/quarkus-4</module>
+                <module>suites/codestart</module>
             </modules>
         </profile>
     </profiles>

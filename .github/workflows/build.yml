@@ -93,9 +93,10 @@ jobs:
           path: |
             */target/*-reports/
             */*/target/*-reports/
-            integration-tests/twins/live/target/**/*-reports/
-            integration-tests/*/target/clusters/**/*.log
-            integration-tests/console/target/failures/
+            integration-tests/*/*/target/*-reports/
+            integration-tests/applications/twins/live/target/**/*-reports/
+            integration-tests/**/target/clusters/**/*.log
+            integration-tests/applications/console/target/failures/
           retention-days: 7
 
   image:

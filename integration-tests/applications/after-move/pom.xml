@@ -1,0 +1,91 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>io.quarkiverse.raftconfig</groupId>
+        <artifactId>quarkus-raft-config-integration-tests</artifactId>
+        <version>0.2.0-SNAPSHOT</version>
+        <relativePath>../../pom.xml</relativePath>
+    </parent>
+    <artifactId>quarkus-raft-config-it-after-move</artifactId>
+    <name>Quarkus Raft Config - Integration Tests - After the move</name>
+    <description>The service of before-move with quarkus-raft-config-embedded, in several releases. Only the profile "kubernetes" builds it</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.quarkiverse.raftconfig</groupId>
+            <artifactId>quarkus-raft-config-it-before-move</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>io.quarkiverse.raftconfig</groupId>
+            <artifactId>quarkus-raft-config-embedded</artifactId>
+        </dependency>
+        <!-- Makes Maven build it first. Only the build of the application uses it. -->
+        <dependency>
+            <groupId>io.quarkiverse.raftconfig</groupId>
+            <artifactId>quarkus-raft-config-embedded-deployment</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+    </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>io.quarkus</groupId>
+                <artifactId>quarkus-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>second</id>
+                        <goals>
+                            <goal>build</goal>
+                        </goals>
+                        <configuration>
+                            <properties>
+                                <quarkus.package.output-directory>second/quarkus-app</quarkus.package.output-directory>
+                                <quarkus.kubernetes.output-directory>target/second/kubernetes</quarkus.kubernetes.output-directory>
+                                <quarkus.application.version>2</quarkus.application.version>
+                            </properties>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>third</id>
+                        <goals>
+                            <goal>build</goal>
+                        </goals>
+                        <configuration>
+                            <properties>
+                                <quarkus.package.output-directory>third/quarkus-app</quarkus.package.output-directory>
+                                <quarkus.kubernetes.output-directory>target/third/kubernetes</quarkus.kubernetes.output-directory>
+                                <quarkus.application.version>3</quarkus.application.version>
+                            </properties>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>alone</id>
+                        <goals>
+                            <goal>build</goal>
+                        </goals>
+                        <configuration>
+                            <properties>
+                                <quarkus.package.output-directory>alone/quarkus-app</quarkus.package.output-directory>
+                                <quarkus.kubernetes.output-directory>target/alone/kubernetes</quarkus.kubernetes.output-directory>
+                                <quarkus.application.version>0</quarkus.application.version>
+                                <quarkus.kubernetes.replicas>1</quarkus.kubernetes.replicas>
+                            </properties>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
+</project>
