@@ -183,7 +183,7 @@ public record TimeLimits(int factor) {
      * reason to reconnect.
      */
     public int peerSilenceMillis(int electionTimeoutMillis) {
-        return Math.max(500, Math.min(3_000, electionTimeoutMillis)) * factor;
+        return Math.clamp(electionTimeoutMillis, 500, 3_000) * factor;
     }
 
     /** For a node that stops to hand over its leadership and to finish its requests. */

@@ -31,7 +31,7 @@ final class RaftLog {
 
     /** The end of the log; the base if no entry is kept. */
     Position last() {
-        return entries.isEmpty() ? base : entries.get(entries.size() - 1).position();
+        return entries.isEmpty() ? base : entries.getLast().position();
     }
 
     /** How many entries are kept. */
@@ -143,7 +143,7 @@ final class RaftLog {
     long lastAtOrBefore(Position limit) {
         // Terms never fall along a log, so a binary search works.
         long low = base.index();
-        long high = Math.max(low, Math.min(limit.index(), last().index()));
+        long high = Math.clamp(limit.index(), low, last().index());
         while (low < high) {
             long middle = high - (high - low) / 2;
             if (termAt(middle) <= limit.term()) {

@@ -123,7 +123,7 @@ public class RejectedWrite extends RuntimeException {
 
     /** The exception for a caller of the Java API, with the {@link JavaHints}. */
     public RaftConfigException forJavaApi() {
-        String message = violations.isEmpty() ? String.valueOf(getMessage()) : withHint(violations.get(0));
+        String message = violations.isEmpty() ? String.valueOf(getMessage()) : withHint(violations.getFirst());
         return switch (reason) {
             case REFUSED, INVALID -> new Refused(
                     violations.stream().map(it -> new Refused.Violation(it.name(), withHint(it), codeOf(it))).toList());
@@ -141,7 +141,7 @@ public class RejectedWrite extends RuntimeException {
 
     /** @param general the type of the HTTP problem, which stands for a missing code */
     private FailureCode codeOr(FailureCode general) {
-        return violations.isEmpty() ? general : codeOf(violations.get(0));
+        return violations.isEmpty() ? general : codeOf(violations.getFirst());
     }
 
     private static FailureCode codeOf(CodedViolation violation) {

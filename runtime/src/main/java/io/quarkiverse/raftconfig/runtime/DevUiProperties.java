@@ -116,11 +116,11 @@ public class DevUiProperties {
         List<Property> candidates = Stream
                 .concat(profiles.stream().map(it -> ParsedName.withProfile(it, name)), Stream.of(name))
                 .map(state::find).filter(Objects::nonNull).toList();
-        Property stored = candidates.isEmpty() ? null : candidates.get(0);
+        Property stored = candidates.isEmpty() ? null : candidates.getFirst();
         boolean isSecret = usageReporter.names().isSecret(name) || !usageReporter.names().canBeStored(name)
                 || candidates.stream().anyMatch(embedded.encryption()::isSecret);
         List<PropertyDeclaration> declarations = usageReporter.schema().declarationsOf(name);
-        String allowed = declarations.isEmpty() ? null : allowed(declarations.get(0));
+        String allowed = declarations.isEmpty() ? null : allowed(declarations.getFirst());
         PropertyUsage usage = usageReporter.of(name);
         if (stored != null && usageReporter.usageAnalyzer().isOfInactiveProfile(name)) {
             return new Row(name, name, isSecret ? null : stored.value(), isSecret, "stored", "unused", allowed,

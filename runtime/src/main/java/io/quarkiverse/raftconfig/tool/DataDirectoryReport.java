@@ -109,7 +109,7 @@ record DataDirectoryReport(Path directory, NodeIdentity identity, @Nullable Foun
     }
 
     Position last() {
-        return log.entries().isEmpty() ? log.base() : log.entries().get(log.entries().size() - 1).position();
+        return log.entries().isEmpty() ? log.base() : log.entries().getLast().position();
     }
 
     /** How many entries are after the stored commit index. */
@@ -118,7 +118,7 @@ record DataDirectoryReport(Path directory, NodeIdentity identity, @Nullable Foun
     }
 
     MembershipAt latest() {
-        return memberships.get(memberships.size() - 1);
+        return memberships.getLast();
     }
 
     void print(PrintStream out) {
@@ -133,7 +133,7 @@ record DataDirectoryReport(Path directory, NodeIdentity identity, @Nullable Foun
         line(out, "term", log.hardState().term() + (vote == null ? ", no vote given"
                 : ", voted for " + vote.node() + " (storage id " + vote.storage() + ")"));
         line(out, "log", log.entries().isEmpty() ? "no entries after index " + log.base().index()
-                : "entries " + log.entries().get(0).index() + " to " + last().index());
+                : "entries " + log.entries().getFirst().index() + " to " + last().index());
         line(out, "last entry", "term " + last().term() + ", index " + last().index());
         line(out, "snapshot", log.snapshot().equals(SnapshotPoint.NONE) ? "none"
                 : "up to index " + log.snapshot().last().index() + " of term " + log.snapshot().last().term());

@@ -117,7 +117,7 @@ public final class RaftConfigTool {
         List<String> problems = new ArrayList<>();
         String secret = SharedSecret.checked(SECRET, setting, (name, problem) -> problems.add(name + " " + problem + "."));
         if (!problems.isEmpty()) {
-            throw new WrongException(problems.get(0));
+            throw new WrongException(problems.getFirst());
         }
         out.println(SharedFollowerToken.of(secret).text());
     }

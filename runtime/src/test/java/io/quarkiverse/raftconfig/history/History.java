@@ -15,9 +15,9 @@ public final class History {
 
     /** Called before the request is sent. */
     public synchronized Call invoke(String client, String name, Request request, @Nullable String key, long now) {
-        if (!calls.isEmpty() && now < calls.get(calls.size() - 1).invokedAt) {
+        if (!calls.isEmpty() && now < calls.getLast().invokedAt) {
             throw new IllegalArgumentException("invoked at " + now + ", but another was already invoked at "
-                    + calls.get(calls.size() - 1).invokedAt);
+                    + calls.getLast().invokedAt);
         }
         Call call = new Call(client, name, request, key, now);
         calls.add(call);

@@ -54,7 +54,7 @@ class LinearizabilityTest {
 
         // then the verdict shows that read, and what is before it
         assertThat(violation().stuck()).contains(stale);
-        assertThat(violation().before()).containsExactly(history.get(0));
+        assertThat(violation().before()).containsExactly(history.getFirst());
         assertThat(violation().toString()).contains("c [4, 5] p: get: found \"a\", revision 1");
     }
 

@@ -168,7 +168,7 @@ public final class RevisionOrder {
     }
 
     private @Nullable Verdict neverGoesBackAtOneNode(List<LocalRead> reads) {
-        Map<@Nullable String, Range> ranges = writes.getOrDefault(reads.get(0).name(), new Writes()).ranges;
+        Map<@Nullable String, Range> ranges = writes.getOrDefault(reads.getFirst().name(), new Writes()).ranges;
         for (LocalRead read : reads) {
             if (!ranges.containsKey(read.value())) {
                 return Verdict.Violation.of("a node shows what nobody wrote: " + read);

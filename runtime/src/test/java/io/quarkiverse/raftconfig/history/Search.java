@@ -263,7 +263,7 @@ final class Search {
             Operation operation = last.next().operation();
             // An unknown one at the end was no more than an attempt to get further.
             if (!before.isEmpty() || !(operation.response() instanceof Response.Unknown)) {
-                before.add(0, operation);
+                before.addFirst(operation);
             }
         }
         List<Operation> stuck = new ArrayList<>();

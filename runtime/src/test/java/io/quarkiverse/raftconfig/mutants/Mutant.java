@@ -76,7 +76,7 @@ record Mutant(String file, String number, String bug, List<Judge> judges, List<S
         List<Slip> slips = new ArrayList<>();
         while (lines.skipEmpty()) {
             String source = slips.isEmpty() || !lines.peek().equals("<<<<") ? lines.next()
-                    : slips.get(slips.size() - 1).source();
+                    : slips.getLast().source();
             lines.require(lines.next().equals("<<<<"), "<<<< behind the name of a source");
             slips.add(new Slip(source, lines.until("===="), lines.until(">>>>")));
         }

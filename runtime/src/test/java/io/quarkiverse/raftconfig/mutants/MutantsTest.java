@@ -97,7 +97,7 @@ class MutantsTest {
                         return voters.size() / 2 < count;
                 >>>>
                 """);
-        assertThat(Trial.of(none, COMPILER).verdict(none.judges().get(0))).isNull();
+        assertThat(Trial.of(none, COMPILER).verdict(none.judges().getFirst())).isNull();
     }
 
     @Test

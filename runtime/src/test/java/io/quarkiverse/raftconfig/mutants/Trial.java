@@ -127,7 +127,7 @@ final class Trial {
         if (results.run == 0) {
             throw new AssertionError(test + " was not run");
         }
-        return results.failures.isEmpty() ? null : describe(results.failures.get(0));
+        return results.failures.isEmpty() ? null : describe(results.failures.getFirst());
     }
 
     private static Method method(Class<?> type, String name) throws NoSuchMethodException {

@@ -137,7 +137,7 @@ class CommitRuleTest {
         do {
             effects = core.step(5, new Input.TimePassed());
             assertThat(effects.apply()).hasSizeBetween(1, 3);
-            assertThat(effects.apply().get(0).index()).isEqualTo(applied + 1);
+            assertThat(effects.apply().getFirst().index()).isEqualTo(applied + 1);
             applied += effects.apply().size();
         } while (effects.wakeAtMillis() == 5);
         assertThat(applied).isEqualTo(9);

@@ -214,7 +214,7 @@ final class ConversationNode {
             roleTold = role;
         }
         if (write != null && !write.entries().isEmpty()) {
-            List<Entry> dropped = log.stream().filter(entry -> entry.index() >= write.entries().get(0).index()).toList();
+            List<Entry> dropped = log.stream().filter(entry -> entry.index() >= write.entries().getFirst().index()).toList();
             if (!dropped.isEmpty()) {
                 transcript.note(name(self) + " drops " + Words.of(dropped));
             }
@@ -234,7 +234,7 @@ final class ConversationNode {
         if (entries.isEmpty()) {
             return log;
         }
-        List<Entry> result = new ArrayList<>(log.subList(0, Math.toIntExact(entries.get(0).index() - 1)));
+        List<Entry> result = new ArrayList<>(log.subList(0, Math.toIntExact(entries.getFirst().index() - 1)));
         result.addAll(entries);
         return result;
     }

@@ -145,7 +145,7 @@ class FoundingModelTest {
             int member = question.to().equals(B) ? 0 : 1;
             FoundingEffects answer = members.get(member).step(0, new FoundingInput.Received(founder, question.message()));
             effects = founding.step(0,
-                    new FoundingInput.Received(replicas.get(member), answer.sendWhenDurable().get(0).message()));
+                    new FoundingInput.Received(replicas.get(member), answer.sendWhenDurable().getFirst().message()));
             asked.addAll(effects.sendWhenDurable());
             found = effects.found();
         }

@@ -312,6 +312,6 @@ class FoundingTest {
 
     private static FoundingMessage.Verdict verdictOf(FoundingEffects effects) {
         assertThat(effects.sendWhenDurable()).hasSize(1);
-        return ((AskAnswer) effects.sendWhenDurable().get(0).message()).verdict();
+        return ((AskAnswer) effects.sendWhenDurable().getFirst().message()).verdict();
     }
 }

@@ -90,7 +90,7 @@ class LinearizableReadTest {
         Effects answer = follower.receive(new Heartbeat(A, B, 3, 235, 0));
 
         // then the answer does not confirm the read
-        assertThat(leader.receive(answer.send().get(0)).answers()).isEmpty();
+        assertThat(leader.receive(answer.send().getFirst()).answers()).isEmpty();
         assertThat(leader.heartbeatAnswered(B, 1).answers()).containsExactly(new ReadIndex(7, 3));
     }
 

@@ -20,7 +20,7 @@ class ReplicationFlowTest {
     @Test
     void aNewLeaderProbesWithItsFirstEntry() {
         TestNode node = TestNode.withLog(A, voters(A, B, C), new HardState(3, null), 1, 2);
-        AppendEntries probe = appendsTo(B, node.elect(B)).get(0);
+        AppendEntries probe = appendsTo(B, node.elect(B)).getFirst();
         assertThat(probe.prevLog()).isEqualTo(new Position(2, 2));
         assertThat(probe.entries()).extracting(Entry::index).containsExactly(3L);
 
@@ -143,8 +143,8 @@ class ReplicationFlowTest {
         probing.pass(100);
         List<AppendEntries> again = appendsTo(B, probing.heartbeatAnswered(B, 1));
         assertThat(again).hasSize(1);
-        assertThat(again.get(0).prevLog()).isEqualTo(new Position(2, 2));
-        assertThat(again.get(0).entries()).isEmpty();
+        assertThat(again.getFirst().prevLog()).isEqualTo(new Position(2, 2));
+        assertThat(again.getFirst().entries()).isEmpty();
 
         // given lost entries, when b answers a heartbeat, then it is asked for the end of what was sent
         TestNode node = leader();
@@ -152,7 +152,7 @@ class ReplicationFlowTest {
         node.pass(100);
         List<AppendEntries> check = appendsTo(B, node.heartbeatAnswered(B, 1));
         assertThat(check).hasSize(1);
-        assertThat(check.get(0).prevLog()).isEqualTo(new Position(4, 4));
+        assertThat(check.getFirst().prevLog()).isEqualTo(new Position(4, 4));
         assertThat(indexes(appendsTo(B, reject(node, 4, new Position(3, 4))))).containsExactly("4");
     }
 

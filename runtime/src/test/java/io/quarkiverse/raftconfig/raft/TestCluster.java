@@ -419,7 +419,7 @@ final class TestCluster {
                 install(write.install());
             }
             if (!write.entries().isEmpty()) {
-                long first = write.entries().get(0).index();
+                long first = write.entries().getFirst().index();
                 long last = log.isEmpty() ? base.index() : log.lastKey();
                 require(!leadsOn || first == last + 1, "Leader Append-Only", first);
                 require(first > commitSeen, "what is committed is never replaced", first);
@@ -498,7 +498,7 @@ final class TestCluster {
                 durableBase = installed.last();
             }
             if (!write.entries().isEmpty()) {
-                long first = write.entries().get(0).index();
+                long first = write.entries().getFirst().index();
                 durableEntries.removeIf(entry -> entry.index() >= first);
                 durableEntries.addAll(write.entries());
             }
@@ -518,7 +518,7 @@ final class TestCluster {
                     require(earlier == null || earlier.equals(self), "one vote a term", request);
                 } else if (message instanceof Message.AppendEntriesResponse response && durableHard.term() == response.term()) {
                     long last = durableEntries.isEmpty() ? durableBase.index()
-                            : durableEntries.get(durableEntries.size() - 1).index();
+                            : durableEntries.getLast().index();
                     require(last >= response.matchIndex(), "an entry is durable before it is acknowledged", response);
                 }
                 transmit(message);

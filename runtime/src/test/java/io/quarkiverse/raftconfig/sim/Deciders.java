@@ -78,7 +78,7 @@ final class Deciders {
     /** A leader may be about to make voters of learners, and of just those that are not left. */
     private boolean remainWithPromoted(Membership membership, Predicate<SimNode> left) {
         long away = membership.learners().size() - there(membership.learners(), left);
-        long promoted = Math.min(away, Math.max(0, votersWanted - membership.voters().size()));
+        long promoted = Math.clamp(votersWanted - membership.voters().size(), 0, away);
         return promoted == 0 || there(membership.voters(), left) > (membership.voters().size() + promoted) / 2;
     }
 

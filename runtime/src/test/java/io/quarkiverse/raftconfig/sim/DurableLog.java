@@ -59,7 +59,7 @@ final class DurableLog {
     /** Replaces everything from the first of {@code entries} on. */
     void append(List<Entry> entries) {
         if (!entries.isEmpty()) {
-            size = (int) (entries.get(0).index() - baseIndex - 1);
+            size = (int) (entries.getFirst().index() - baseIndex - 1);
             entries.forEach(this::append);
         }
     }

@@ -49,7 +49,7 @@ final class JointConsensus extends Invariant {
     }
 
     private long hashBefore(DurableLog log, StoreWrite write) {
-        long before = write.entries().get(0).index() - 1;
+        long before = write.entries().getFirst().index() - 1;
         return write.install() == null ? log.hashAt(before) : commits.hashAt(before);
     }
 
@@ -80,7 +80,7 @@ final class JointConsensus extends Invariant {
             held.put(install.last().index(), model.membershipAt(install.last().index()));
         }
         if (!write.entries().isEmpty()) {
-            held.tailMap(write.entries().get(0).index()).clear();
+            held.tailMap(write.entries().getFirst().index()).clear();
             for (Entry entry : write.entries()) {
                 if (entry.payload() instanceof Payload.MembershipChange change) {
                     held.put(entry.index(), change.membership());

@@ -13,8 +13,8 @@ final class LeaderAppendOnly extends Invariant {
         }
         MemberStatus status = node.requireLife().status;
         // Everything that a node had written before it led was durable before it asked for votes.
-        boolean ofThisTerm = write.entries().get(0).term() == status.term();
-        long first = write.entries().get(0).index();
+        boolean ofThisTerm = write.entries().getFirst().term() == status.term();
+        long first = write.entries().getFirst().index();
         require(status.role() != Role.LEADER || !ofThisTerm || first > node.disk().log().lastIndex(),
                 () -> node + " leads in term " + status.term() + " and overwrites entry " + first + " of a log up to "
                         + node.disk().log().lastIndex());

@@ -302,8 +302,8 @@ final class Liveness {
         if (nodes.isEmpty()) {
             return true;
         }
-        MemberStatus first = nodes.get(0).requireLife().status;
-        long hash = StateMachineSafety.hash(nodes.get(0).requireLife().state);
+        MemberStatus first = nodes.getFirst().requireLife().status;
+        long hash = StateMachineSafety.hash(nodes.getFirst().requireLife().state);
         for (SimNode node : nodes) {
             MemberStatus status = node.requireLife().status;
             if (status.lastApplied() != status.lastLogIndex() || status.lastApplied() != first.lastApplied()

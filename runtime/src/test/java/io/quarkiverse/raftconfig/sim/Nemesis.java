@@ -383,7 +383,7 @@ final class Nemesis {
             }
         }
         List<Weather> lasting = List.copyOf(weather.values());
-        network.weather(lasting.isEmpty() ? options.weather() : lasting.get(lasting.size() - 1));
+        network.weather(lasting.isEmpty() ? options.weather() : lasting.getLast());
     }
 
     /**

@@ -102,7 +102,7 @@ final class Scenes extends Invariant {
             if (node.disk().log().lastIndex() >= install.last().index()) {
                 count(Scene.SNAPSHOT_REPLACED_A_TAIL);
             }
-        } else if (!write.entries().isEmpty() && write.entries().get(0).index() <= node.disk().log().lastIndex()) {
+        } else if (!write.entries().isEmpty() && write.entries().getFirst().index() <= node.disk().log().lastIndex()) {
             count(Scene.CONFLICT_TRUNCATED);
         }
     }

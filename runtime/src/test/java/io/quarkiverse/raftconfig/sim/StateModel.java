@@ -105,7 +105,7 @@ final class StateModel extends Invariant {
      */
     void note(DurableLog log, StoreWrite write) {
         if (!write.entries().isEmpty()) {
-            long before = write.entries().get(0).index() - 1;
+            long before = write.entries().getFirst().index() - 1;
             long hash = write.install() == null ? log.hashAt(before) : commits.hashAt(before);
             for (Entry entry : write.entries()) {
                 hash = DurableLog.hash(hash, entry);
@@ -192,7 +192,7 @@ final class StateModel extends Invariant {
 
     /** From the feature level with marks on, a caller that holds few keys gets more from a reserve of a quarter. */
     private boolean hasRoomForKeyOf(String caller, Transaction.Stamp stamp) {
-        long held = keys.keySet().stream().filter(it -> it.get(0).equals(caller)).count();
+        long held = keys.keySet().stream().filter(it -> it.getFirst().equals(caller)).count();
         int left = stamp.keysMax() + Math.max(1, stamp.keysMax() / 4) - keys.size();
         return keys.size() < stamp.keysMax()
                 || (stamp.secrecy() != Transaction.Secrecy.UNMARKED && held < keys.size() && held < 2L * left);

@@ -43,8 +43,8 @@ final class Words {
                     .append(hard.votedFor() == null ? "nobody" : hard.votedFor().node());
         }
         if (!write.entries().isEmpty()) {
-            Entry first = write.entries().get(0);
-            Entry last = write.entries().get(write.entries().size() - 1);
+            Entry first = write.entries().getFirst();
+            Entry last = write.entries().getLast();
             text.append(text.isEmpty() ? "" : ", ").append("entries ").append(first.position()).append(" to ")
                     .append(last.position());
         }

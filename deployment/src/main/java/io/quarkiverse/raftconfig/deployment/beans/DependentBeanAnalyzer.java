@@ -61,7 +61,7 @@ final class DependentBeanAnalyzer {
     }
 
     private static Type argument(Type type) {
-        return type.kind() == Type.Kind.PARAMETERIZED_TYPE ? type.asParameterizedType().arguments().get(0) : type;
+        return type.kind() == Type.Kind.PARAMETERIZED_TYPE ? type.asParameterizedType().arguments().getFirst() : type;
     }
 
     private static boolean isConfiguration(InjectionPointInfo point) {

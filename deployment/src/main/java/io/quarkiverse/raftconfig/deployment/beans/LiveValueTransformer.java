@@ -61,7 +61,7 @@ public record LiveValueTransformer(IndexView index) implements InjectionPointsTr
     private static Type typeOf(AnnotationTarget target) {
         Type type = target.kind() == AnnotationTarget.Kind.FIELD ? target.asField().type()
                 : target.asMethodParameter().type();
-        return type.asParameterizedType().arguments().get(0);
+        return type.asParameterizedType().arguments().getFirst();
     }
 
     /** MP Config §5.1: without a name it is that of the class and the member. */

@@ -42,7 +42,7 @@ final class NarrowCallFinder {
             List<String> kept = calls.stream().flatMap(it -> mappings.of(mapping, it.caller, it.call).stream())
                     .map(it -> MappingNaming.joined(prefix, it.path())).distinct().sorted().toList();
             String returned = MappingNaming.prefixesByMethod(MappingReadFinder.load(mapping), prefix)
-                    .getOrDefault(calls.get(0).call.name, prefix);
+                    .getOrDefault(calls.getFirst().call.name, prefix);
             if (!kept.contains(returned)) {
                 found.put(key, new ArrayList<>(kept));
             }

@@ -28,7 +28,7 @@ record UnusedSetterFinder(ApplicationCode code) {
         List<MethodInfo> methods = types.stream().flatMap(it -> it.methods().stream()).toList();
         List<MethodInfo> setters = methods.stream().filter(UnusedSetterFinder::isPlainSetter)
                 .filter(setter -> methods.stream().filter(it -> it.name().equals(setter.name())).count() == 1).toList();
-        String bean = types.get(0).name().toString('/');
+        String bean = types.getFirst().name().toString('/');
         Set<String> names = code.withSupertypes(bean);
         if (setters.isEmpty() || types.stream().anyMatch(UnusedSetterFinder::isExposed)
                 || names.stream().anyMatch(it -> code.type(it) == null && !it.equals("java/lang/Object"))) {

@@ -112,10 +112,10 @@ final class ValueOrigins extends BasicInterpreter {
         } else if (!(instruction instanceof MethodInsnNode call)) {
             return result;
         } else if (call.owner.equals("java/util/Objects") && call.name.startsWith("requireNonNull")) {
-            return values.get(0);
+            return values.getFirst();
         } else if (KnownSafeTypes.WRAPS.has(call.owner) && values.contains(SELF)) {
             return SELF;
-        } else if (isCollection(call.owner) && call.getOpcode() != INVOKESTATIC && FIELD.equals(values.get(0))) {
+        } else if (isCollection(call.owner) && call.getOpcode() != INVOKESTATIC && FIELD.equals(values.getFirst())) {
             return FIELD;
         } else {
             return isConfiguration.test(call.owner) || call.owner.equals("java/util/Optional")

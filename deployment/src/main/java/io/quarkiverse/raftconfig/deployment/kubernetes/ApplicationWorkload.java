@@ -50,7 +50,7 @@ record ApplicationWorkload(String name, String target, boolean hasHealth, SmallR
     /** The first one if none has the name: {@code quarkus.kubernetes.container-name} can change it. */
     Container container(PodSpec pod) {
         return pod.getContainers().stream().filter(it -> name.equals(it.getName())).findFirst()
-                .orElse(pod.getContainers().get(0));
+                .orElse(pod.getContainers().getFirst());
     }
 
     PodSettings settings(PodSpec pod) {

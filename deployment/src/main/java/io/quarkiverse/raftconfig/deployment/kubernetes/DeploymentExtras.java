@@ -23,7 +23,7 @@ record DeploymentExtras(ApplicationWorkload workload) {
         List<EnvVar> variables = workload.container(pod.getSpec()).getEnv();
         if (variables.stream().noneMatch(it -> namespace().getName().equals(it.getName()))) {
             // First, because a variable can only refer to earlier ones.
-            variables.add(0, namespace());
+            variables.addFirst(namespace());
         }
         // The Service has the annotations by which Prometheus finds the metrics.
         String prefix = workload.config().getOptionalValue(workload.setting("prometheus.prefix"), String.class)

@@ -50,7 +50,7 @@ final class DeploymentFragment {
         if (template == null || template.getSpec() == null || template.getSpec().getContainers().isEmpty()) {
             return true;
         }
-        Container first = template.getSpec().getContainers().get(0);
+        Container first = template.getSpec().getContainers().getFirst();
         Container generated = new ContainerBuilder().withName(first.getName()).withImage(first.getImage())
                 .withImagePullPolicy("IfNotPresent").withEnv(DeploymentExtras.namespace()).build();
         return !template.getSpec().equals(new PodSpecBuilder().withContainers(generated).build());

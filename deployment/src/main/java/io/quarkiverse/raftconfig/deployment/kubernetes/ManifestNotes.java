@@ -38,7 +38,7 @@ final class ManifestNotes {
         if (!secrets.isEmpty()) {
             String option = namespace == null ? "" : " -n " + namespace;
             lines.add("Before you apply it for the first time, create its Secret:");
-            lines.add("  kubectl create secret generic " + secrets.get(0).getName() + option + secrets.stream()
+            lines.add("  kubectl create secret generic " + secrets.getFirst().getName() + option + secrets.stream()
                     .map(it -> " --from-literal=" + it.getKey() + "=\"$(openssl rand -base64 32)\"")
                     .collect(Collectors.joining()));
         }

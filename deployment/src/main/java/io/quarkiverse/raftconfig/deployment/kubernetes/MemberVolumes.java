@@ -24,7 +24,7 @@ record MemberVolumes(ApplicationWorkload workload, StatefulSetSpec set, Stateful
     /** The pod must have its {@code data-dir}. */
     void complete() {
         Optional<String> directory = workload.settings(pod()).value("data-dir");
-        PersistentVolumeClaim claim = wanted.getVolumeClaimTemplates().get(0);
+        PersistentVolumeClaim claim = wanted.getVolumeClaimTemplates().getFirst();
         String usual = claim.getMetadata().getName();
         if (!isVolume(usual) && !isClaim(usual) && mounts().stream().anyMatch(it -> it.getName().equals(usual))) {
             // The application mounts the claim of the node at a path of its own.

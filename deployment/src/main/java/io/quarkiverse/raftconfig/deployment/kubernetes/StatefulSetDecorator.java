@@ -208,7 +208,7 @@ final class StatefulSetDecorator extends Decorator<KubernetesListBuilder> {
         }
         Service service = template("services.yaml", Service.class);
         service.getMetadata().setName(name);
-        settings(set).number("peer.port").ifPresent(service.getSpec().getPorts().get(0)::setPort);
+        settings(set).number("peer.port").ifPresent(service.getSpec().getPorts().getFirst()::setPort);
         return Optional.of(service);
     }
 

@@ -104,7 +104,7 @@ final class InjectedDeclarations {
             live |= JandexTypes.isLive(type) && !isCaching;
             wrapped |= JandexTypes.isLive(type) && !type.name().equals(LiveValueTransformer.LIVE_VALUE);
             optional |= OPTIONAL.contains(type.name().toString());
-            type = type.asParameterizedType().arguments().get(0);
+            type = type.asParameterizedType().arguments().getFirst();
         }
         ValueType value = JandexTypes.valueType(type);
         if (TEXT.contains(value.raw())) {
@@ -121,7 +121,7 @@ final class InjectedDeclarations {
         String element = elementName(name, value);
         if (element != null) {
             List<ValueType> arguments = value.arguments();
-            all.add(new PropertyDeclaration(element, arguments.get(arguments.size() - 1), false, live, in.name().toString(),
+            all.add(new PropertyDeclaration(element, arguments.getLast(), false, live, in.name().toString(),
                     member,
                     false, null, rules));
         }

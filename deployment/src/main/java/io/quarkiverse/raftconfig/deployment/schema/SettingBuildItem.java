@@ -53,7 +53,7 @@ public final class SettingBuildItem extends MultiBuildItem {
      * @param deployed the names in these files, without profiles
      */
     private List<PropertyDeclaration> declarations(Set<String> deployed) {
-        String shown = names.stream().filter(it -> isAmong(it, deployed)).findFirst().orElse(names.get(0));
+        String shown = names.stream().filter(it -> isAmong(it, deployed)).findFirst().orElse(names.getFirst());
         List<PropertyDeclaration> all = new ArrayList<>();
         names.forEach(it -> all.add(declaration(it, it.equals(shown))));
         defaults.forEach(it -> all.add(declaration(it, live || isAmong(it, deployed)).with(DeclarationTrait.DEFAULT)));

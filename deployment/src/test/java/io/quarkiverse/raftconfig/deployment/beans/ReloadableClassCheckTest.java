@@ -378,7 +378,7 @@ class ReloadableClassCheckTest {
             this.executor = Objects.requireNonNull(executor);
             this.hosts = hosts.stream().map(String::trim).filter(it -> !it.isEmpty()).toList();
             this.timeout = Duration.ofSeconds(config.getOptionalValue("seconds", Long.class).orElse(1L));
-            this.address = address(hosts.get(0));
+            this.address = address(hosts.getFirst());
             log.debugf("Using %s", address);
         }
 
@@ -665,7 +665,7 @@ class ReloadableClassCheckTest {
         }
 
         private String first() {
-            return hosts.get(0);
+            return hosts.getFirst();
         }
     }
 
@@ -774,13 +774,13 @@ class ReloadableClassCheckTest {
 
     static class Wrapping extends WithHosts {
         Uni<String> first() {
-            return Panache.withTransaction(() -> Uni.createFrom().item(Unchecked.supplier(() -> hosts.get(0))));
+            return Panache.withTransaction(() -> Uni.createFrom().item(Unchecked.supplier(() -> hosts.getFirst())));
         }
     }
 
     static class HandingOutWrapped extends WithHosts {
         Supplier<String> task() {
-            return Unchecked.supplier(() -> hosts.get(0));
+            return Unchecked.supplier(() -> hosts.getFirst());
         }
     }
 }

@@ -97,7 +97,7 @@ class InitJobDecoratorTest {
     }
 
     private static Map<String, String> environment(PodTemplateSpec pod) {
-        return pod.getSpec().getContainers().get(0).getEnv().stream()
+        return pod.getSpec().getContainers().getFirst().getEnv().stream()
                 .collect(Collectors.toMap(EnvVar::getName, it -> String.valueOf(it.getValue())));
     }
 }

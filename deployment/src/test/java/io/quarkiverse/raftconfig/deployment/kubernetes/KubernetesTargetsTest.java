@@ -75,7 +75,7 @@ class KubernetesTargetsTest {
         // then each replica has a volume and a name
         assertThat(set.getSpec().getVolumeClaimTemplates()).hasSize(1);
         assertThat(set.getSpec().getServiceName()).isEqualTo("shop-peers");
-        assertThat(set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv()).extracting(EnvVar::getName)
+        assertThat(set.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv()).extracting(EnvVar::getName)
                 .contains("QUARKUS_RAFT_CONFIG_DISCOVERY_SERVICE", "QUARKUS_RAFT_CONFIG_PEER_SECRET");
         assertThat(resources).extracting(it -> it.getKind() + " " + it.getMetadata().getName())
                 .contains("Service shop-peers", "PodDisruptionBudget shop");
@@ -95,8 +95,8 @@ class KubernetesTargetsTest {
         PodSpec generated = pod("kubernetes");
 
         // then only the image, how ports are named, and the timeouts of the probes are different
-        Container container = written.getContainers().get(0);
-        assertThat(generated.getContainers().get(0).getEnv()).contains(DeploymentExtras.namespace())
+        Container container = written.getContainers().getFirst();
+        assertThat(generated.getContainers().getFirst().getEnv()).contains(DeploymentExtras.namespace())
                 .filteredOn(it -> !it.equals(DeploymentExtras.namespace()))
                 .containsExactlyInAnyOrderElementsOf(container.getEnv());
         assertThat(new PodSpecBuilder(generated).editFirstContainer()
@@ -114,7 +114,7 @@ class KubernetesTargetsTest {
     @Test
     void whatTheApplicationSetsIsKept() throws IOException {
         PodSpec pod = pod("openshift");
-        Container container = pod.getContainers().get(0);
+        Container container = pod.getContainers().getFirst();
 
         // then a pod with a service account gets its token
         assertThat(pod.getAutomountServiceAccountToken()).isNull();
@@ -143,7 +143,7 @@ class KubernetesTargetsTest {
     @Test
     void aDeploymentOfFollowersStaysReadyWithoutTheStore() throws IOException {
         assertThat(manifest("minikube")).filteredOn(Deployment.class::isInstance)
-                .flatMap(it -> ((Deployment) it).getSpec().getTemplate().getSpec().getContainers().get(0).getEnv())
+                .flatMap(it -> ((Deployment) it).getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv())
                 .contains(new EnvVar(READINESS, "once", null));
     }
 

@@ -49,11 +49,11 @@ class OtherWorkloadsTest {
     @Test
     void theJobForMigrationsFollowsTheApplicationAndNotTheDatabase() {
         PodTemplateSpec init = pod("shop-flyway-init");
-        init.getSpec().getContainers().get(0).setEnv(List.of(new EnvVar("QUARKUS_INIT_AND_EXIT", "true", null)));
+        init.getSpec().getContainers().getFirst().setEnv(List.of(new EnvVar("QUARKUS_INIT_AND_EXIT", "true", null)));
 
         List<HasMetadata> manifest = decorated(job("shop-flyway-init", init), set("database", "postgres"), set("shop", "shop"));
 
-        assertThat(containers(one(Job.class, manifest).getSpec().getTemplate()).get(0).getEnv())
+        assertThat(containers(one(Job.class, manifest).getSpec().getTemplate()).getFirst().getEnv())
                 .contains(new EnvVar("QUARKUS_RAFT_CONFIG_FOLLOW", "shop-peers:7431", null));
     }
 

@@ -136,7 +136,7 @@ class RestartSettingsTest {
         HasMetadata decorated = Generated.one(resource.getClass(), Generated.decorated(properties, resource));
         var pod = decorated instanceof StatefulSet set ? set.getSpec().getTemplate()
                 : ((Deployment) decorated).getSpec().getTemplate();
-        return pod.getSpec().getContainers().get(0).getEnv().stream().filter(it -> it.getValue() != null)
+        return pod.getSpec().getContainers().getFirst().getEnv().stream().filter(it -> it.getValue() != null)
                 .collect(Collectors.toMap(EnvVar::getName, EnvVar::getValue));
     }
 

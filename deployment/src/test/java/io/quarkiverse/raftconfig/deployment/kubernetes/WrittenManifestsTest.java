@@ -52,7 +52,7 @@ class WrittenManifestsTest {
     void aKeyOfTheApplicationIsNotReplaced() {
         PodSpec pod = pod(decorated(Map.of(SETTINGS + "secrets.key", "${OWN_KEY}"), set()));
 
-        assertThat(pod.getContainers().get(0).getEnv()).extracting(it -> it.getName())
+        assertThat(pod.getContainers().getFirst().getEnv()).extracting(it -> it.getName())
                 .contains("QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD").doesNotContain("QUARKUS_RAFT_CONFIG_SECRETS_KEY");
     }
 
@@ -150,14 +150,14 @@ class WrittenManifestsTest {
     void theContainerAndTheServiceHaveThePeerPortOfTheApplication() {
         List<HasMetadata> manifest = decorated(Map.of(SETTINGS + "peer.port", "7500"), set());
 
-        assertThat(pod(manifest).getContainers().get(0).getPorts()).extracting(it -> it.getContainerPort())
+        assertThat(pod(manifest).getContainers().getFirst().getPorts()).extracting(it -> it.getContainerPort())
                 .containsExactly(7500);
         assertThat(one(Service.class, manifest).getSpec().getPorts()).extracting(it -> it.getPort()).containsExactly(7500);
     }
 
     @Test
     void nodesWithCertificatesStartWithoutTheSecret() {
-        assertThat(pod(decorated(Map.of(SETTINGS + "peer.tls-configuration-name", "peers"), set())).getContainers().get(0)
+        assertThat(pod(decorated(Map.of(SETTINGS + "peer.tls-configuration-name", "peers"), set())).getContainers().getFirst()
                 .getEnv())
                 .filteredOn(it -> it.getName().endsWith("PEER_SECRET"))
                 .extracting(it -> it.getValueFrom().getSecretKeyRef().getOptional()).containsExactly(true);
@@ -175,7 +175,7 @@ class WrittenManifestsTest {
         List<HasMetadata> manifest = decorated(Map.of("quarkus.kubernetes.replicas", "1"), set("replicas: 1", "", ""));
 
         assertThat(spec(manifest).getReplicas()).isOne();
-        assertThat(pod(manifest).getContainers().get(0).getEnv())
+        assertThat(pod(manifest).getContainers().getFirst().getEnv())
                 .contains(new EnvVar(PodSettings.variable("discovery.replicas"), "1", null));
     }
 
@@ -232,7 +232,7 @@ class WrittenManifestsTest {
     @Test
     void aStartupProbeThatRunsMoreOftenWaitsAsLong() {
         assertThat(pod(decorated(Map.of("quarkus.kubernetes.startup-probe.period", "2s"),
-                set("", "", "startupProbe: {periodSeconds: 2, failureThreshold: 3}"))).getContainers().get(0).getStartupProbe()
+                set("", "", "startupProbe: {periodSeconds: 2, failureThreshold: 3}"))).getContainers().getFirst().getStartupProbe()
                 .getFailureThreshold()).isEqualTo(360);
     }
 
@@ -244,7 +244,7 @@ class WrittenManifestsTest {
 
         assertThat(spec(manifest).getServiceName()).isEqualTo("nodes")
                 .isEqualTo(one(Service.class, manifest).getMetadata().getName());
-        assertThat(pod(manifest).getContainers().get(0).getEnv())
+        assertThat(pod(manifest).getContainers().getFirst().getEnv())
                 .contains(new EnvVar(PodSettings.variable("discovery.service"), "nodes", null));
         assertThat(spec(manifest).getPersistentVolumeClaimRetentionPolicy().getWhenDeleted()).isEqualTo("Delete");
         assertThat(pod(manifest)).extracting(PodSpec::getEnableServiceLinks, PodSpec::getAutomountServiceAccountToken,
@@ -340,10 +340,10 @@ class WrittenManifestsTest {
     }
 
     private static List<String> variables(List<HasMetadata> manifest) {
-        return pod(manifest).getContainers().get(0).getEnv().stream().map(EnvVar::getName).toList();
+        return pod(manifest).getContainers().getFirst().getEnv().stream().map(EnvVar::getName).toList();
     }
 
     private static List<String> mounts(PodSpec pod) {
-        return pod.getContainers().get(0).getVolumeMounts().stream().map(it -> it.getName() + " " + it.getMountPath()).toList();
+        return pod.getContainers().getFirst().getVolumeMounts().stream().map(it -> it.getName() + " " + it.getMountPath()).toList();
     }
 }

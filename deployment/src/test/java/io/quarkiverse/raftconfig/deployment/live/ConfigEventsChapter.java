@@ -145,7 +145,7 @@ public class ConfigEventsChapter {
     @Test
     void whoLeadsIsToldWhenTheApplicationHasStarted() {
         await().atMost(ONE_MINUTE).until(() -> !listeners.leaders.isEmpty());
-        LeadershipChanged first = listeners.leaders.get(0);
+        LeadershipChanged first = listeners.leaders.getFirst();
         assertThat(first.local()).isTrue();
         assertThat(first.leader()).isNotBlank();
         assertThat(listeners.beforeStart).isEmpty();
@@ -174,7 +174,7 @@ public class ConfigEventsChapter {
         }
 
         long last(List<ConfigChanged> events) {
-            return events.isEmpty() ? 0 : events.get(events.size() - 1).revision().revision();
+            return events.isEmpty() ? 0 : events.getLast().revision().revision();
         }
 
         void onStart(@Observes StartupEvent event) {

@@ -83,7 +83,7 @@ class OutsideChangesTest {
     @Test
     void changedCollectionsOutlastWritesOfAnotherProperty() {
         // given changes of each kind of container
-        guard.blocked().add(0, "mallory");
+        guard.blocked().addFirst("mallory");
         guard.blocked().remove("b");
         guard.roles().add("admin");
         guard.optional().orElseThrow().add("z");

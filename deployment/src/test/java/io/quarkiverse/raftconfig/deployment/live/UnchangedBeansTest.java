@@ -301,7 +301,7 @@ class UnchangedBeansTest {
         List<Step> steps;
 
         String next() {
-            return word + " " + steps.get(0).next();
+            return word + " " + steps.getFirst().next();
         }
     }
 
@@ -466,7 +466,7 @@ class UnchangedBeansTest {
         @ActivateRequestContext
         @NotNull
         String word() {
-            return word + suffixes.get(0).text;
+            return word + suffixes.getFirst().text;
         }
     }
 

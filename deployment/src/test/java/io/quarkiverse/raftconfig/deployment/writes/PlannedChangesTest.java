@@ -45,7 +45,7 @@ class PlannedChangesTest {
 
         // then it is written at its time, and its end is still planned
         await().atMost(ONE_MINUTE).until(() -> discount() == 20);
-        assertThat(store.history(DISCOUNT).get(0).at()).isAfterOrEqualTo(begin.truncatedTo(ChronoUnit.MILLIS));
+        assertThat(store.history(DISCOUNT).getFirst().at()).isAfterOrEqualTo(begin.truncatedTo(ChronoUnit.MILLIS));
         assertThat(store.planned("")).hasSize(1);
 
         // when it gets an end that is near
@@ -53,7 +53,7 @@ class PlannedChangesTest {
 
         // then the first value returns at that time
         await().atMost(ONE_MINUTE).until(() -> discount() == 5);
-        assertThat(store.history(DISCOUNT).get(0).at()).isAfterOrEqualTo(end.truncatedTo(ChronoUnit.MILLIS));
+        assertThat(store.history(DISCOUNT).getFirst().at()).isAfterOrEqualTo(end.truncatedTo(ChronoUnit.MILLIS));
         assertThat(store.planned("")).isEmpty();
     }
 

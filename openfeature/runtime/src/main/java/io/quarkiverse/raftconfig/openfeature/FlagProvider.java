@@ -87,9 +87,9 @@ public final class FlagProvider extends EventProvider {
         try {
             flag = FlagConverter.read(text, problems::add);
         } catch (InvalidValue e) {
-            problems.add(0, e);
+            problems.addFirst(e);
         }
-        String problem = problems.isEmpty() ? null : problems.get(0).getMessage();
+        String problem = problems.isEmpty() ? null : problems.getFirst().getMessage();
         if (problem != null) {
             RaftConfigLog.LOG.invalidFlag(FeatureFlags.PREFIX + key, problem);
         }

@@ -46,12 +46,12 @@ final class FlagdOperators {
     static @Nullable Object fractional(List<?> arguments) {
         List<List<?>> shares = arguments.stream().skip(1).<List<?>> map(it -> (List<?>) it).toList();
         long total = shares.stream().mapToLong(FlagdOperators::weight).sum();
-        if (arguments.get(0) instanceof String seed && total <= Integer.MAX_VALUE) {
+        if (arguments.getFirst() instanceof String seed && total <= Integer.MAX_VALUE) {
             long rest = bucket(seed, total);
             for (List<?> share : shares) {
                 rest -= weight(share);
                 if (rest < 0) {
-                    return share.get(0);
+                    return share.getFirst();
                 }
             }
         }

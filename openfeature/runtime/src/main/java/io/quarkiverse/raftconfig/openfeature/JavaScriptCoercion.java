@@ -130,7 +130,7 @@ final class JavaScriptCoercion {
     /** (String.prototype.substr): a negative {@code start} counts from the end. */
     static String substring(String text, double start, double length) {
         int from = (int) start < 0 ? Math.max(0, text.length() + (int) start) : Math.min((int) start, text.length());
-        return text.substring(from, from + Math.max(0, Math.min((int) length, text.length() - from)));
+        return text.substring(from, from + Math.clamp((int) length, 0, text.length() - from));
     }
 
     private static boolean isObject(@Nullable Object value) {

@@ -43,7 +43,7 @@ final class VariableOperators {
     /** @param arguments paths, or a list of them */
     static List<@Nullable Object> missing(@Nullable Object data, List<?> arguments) {
         List<@Nullable Object> missing = new ArrayList<>();
-        for (Object path : !arguments.isEmpty() && arguments.get(0) instanceof List<?> paths ? paths : arguments) {
+        for (Object path : !arguments.isEmpty() && arguments.getFirst() instanceof List<?> paths ? paths : arguments) {
             Object value = read(data, path, null);
             if (value == null || value.equals("")) {
                 missing.add(path);

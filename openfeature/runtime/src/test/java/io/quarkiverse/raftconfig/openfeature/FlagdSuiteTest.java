@@ -110,15 +110,15 @@ class FlagdSuiteTest {
         List<String[]> rows = table.lines().map(String::strip).filter(it -> it.startsWith("|"))
                 .map(it -> it.split("\\s*\\|\\s*", -1)).toList();
         return rows.stream().skip(1).map(row -> IntStream.range(1, row.length - 1).boxed()
-                .collect(Collectors.toMap(i -> rows.get(0)[i], i -> row[i])));
+                .collect(Collectors.toMap(i -> rows.getFirst()[i], i -> row[i])));
     }
 
     private void run(String scenario) {
         List<String> steps = scenario.lines().skip(1).map(String::strip).filter(it -> it.matches("\\w.*"))
                 .map(it -> it.substring(it.indexOf(' ') + 1)).filter(it -> !it.equals("an evaluator")).toList();
         int when = steps.indexOf("the flag was evaluated with details");
-        String type = steps.get(0).replaceFirst("a (\\w+)-flag .*", "$1");
-        List<String> flag = arguments(steps.get(0));
+        String type = steps.getFirst().replaceFirst("a (\\w+)-flag .*", "$1");
+        List<String> flag = arguments(steps.getFirst());
         FlagEvaluationDetails<?> details = evaluate(type, flag.get(0), value(type, flag.get(1)),
                 context(steps.subList(1, when)));
         Map<String, Object> metadata = details.getFlagMetadata().asUnmodifiableMap();
@@ -126,9 +126,9 @@ class FlagdSuiteTest {
             List<String> expected = arguments(step);
             switch (beginning(step)) {
                 case "the resolved details value should be" ->
-                    assertThat(Value.objectToValue(details.getValue())).isEqualTo(value(type, expected.get(0)));
-                case "the reason should be" -> assertThat(details.getReason()).isEqualTo(expected.get(0));
-                case "the error-code should be" -> assertThat(details.getErrorCode()).hasToString(expected.get(0));
+                    assertThat(Value.objectToValue(details.getValue())).isEqualTo(value(type, expected.getFirst()));
+                case "the reason should be" -> assertThat(details.getReason()).isEqualTo(expected.getFirst());
+                case "the error-code should be" -> assertThat(details.getErrorCode()).hasToString(expected.getFirst());
                 case "the resolved metadata is empty" -> assertThat(metadata).isEmpty();
                 case "the resolved metadata should contain" -> assertThat(metadata).isEqualTo(rows(scenario).collect(
                         Collectors.toMap(row -> row.get("key"),

@@ -39,7 +39,7 @@ class WriteBacklogTest {
 
         // then the next ones are rejected, until one is answered
         assertThat(send("ann", 10)).isEmpty();
-        late.get(0).end();
+        late.getFirst().end();
         assertThat(send("ann", 10)).hasSize(10);
     }
 

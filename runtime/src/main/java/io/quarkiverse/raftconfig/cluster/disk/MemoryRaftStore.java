@@ -128,7 +128,7 @@ public final class MemoryRaftStore implements RaftStore {
             useSnapshot(install);
         }
         if (!write.entries().isEmpty()) {
-            entries.subList(countUpTo(write.entries().get(0).index() - 1), entries.size()).clear();
+            entries.subList(countUpTo(write.entries().getFirst().index() - 1), entries.size()).clear();
             entries.addAll(write.entries());
         }
         if (write.hardState() != null) {
@@ -159,7 +159,7 @@ public final class MemoryRaftStore implements RaftStore {
                     "snapshot " + install.last() + " for a log that is committed up to " + commitIndex);
         }
         if (!write.entries().isEmpty()) {
-            Position before = install == null ? positionBefore(write.entries().get(0).index()) : install.last();
+            Position before = install == null ? positionBefore(write.entries().getFirst().index()) : install.last();
             for (Entry entry : write.entries()) {
                 if (entry.index() != before.index() + 1 || entry.term() < before.term()) {
                     throw new IllegalArgumentException("entry " + entry.position() + " after entry " + before);

@@ -47,7 +47,7 @@ public record StoreWrite(@Nullable HardState hardState, @Nullable SnapshotPoint 
     /** One write with the same effect as these, one after the other. */
     public static StoreWrite merged(List<StoreWrite> writes) {
         if (writes.size() == 1) {
-            return writes.get(0);
+            return writes.getFirst();
         }
         HardState hardState = null;
         SnapshotPoint install = null;
@@ -77,7 +77,7 @@ public record StoreWrite(@Nullable HardState hardState, @Nullable SnapshotPoint 
             return;
         }
         int last = entries.size() - 1;
-        while (last >= 0 && entries.get(last).index() >= next.get(0).index()) {
+        while (last >= 0 && entries.get(last).index() >= next.getFirst().index()) {
             entries.remove(last--);
         }
         entries.addAll(next);

@@ -106,7 +106,7 @@ final class RepeatedCheck {
     private CompletableFuture<FeedResponse> askAfterPause() {
         CompletableFuture<Void> paused = new CompletableFuture<>();
         try {
-            loop.schedule(Math.max(0, Math.min(PAUSE_MILLIS, deadlineMillis - loop.nowMillis())), () -> paused.complete(null));
+            loop.schedule(Math.clamp(deadlineMillis - loop.nowMillis(), 0, PAUSE_MILLIS), () -> paused.complete(null));
         } catch (RejectedExecutionException stopped) {
             return CompletableFuture.completedFuture(NOT_CHECKED);
         }

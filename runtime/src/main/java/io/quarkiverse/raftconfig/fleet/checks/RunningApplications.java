@@ -288,7 +288,7 @@ public final class RunningApplications implements KnownApplications {
             long now = loop.nowMillis();
             // An application may leave or arrive while the others answer. That does not change whether it was asked.
             List<String> notAsked = reportsAbsent ? notAsked(round, beganMillis, now) : List.of();
-            long othersMillis = Math.min(loop.limits().checkMillis(), Math.max(1, (beganMillis + timeoutMillis - now) / 2));
+            long othersMillis = Math.clamp((beganMillis + timeoutMillis - now) / 2, 1, loop.limits().checkMillis());
             SortedMap<ApplicationBuild, CompletableFuture<FeedResponse>> responses = ask(round, othersMillis,
                     Math.max(othersMillis, ownerAtMillis - now));
             Function<ApplicationBuild, FeedResponse> responseOf = build -> responses.containsKey(build)
@@ -437,7 +437,7 @@ public final class RunningApplications implements KnownApplications {
     public CompletionStage<FeedFrame.Census> censusOf(NodeId member, long timeoutMillis) {
         return messenger.ask(member::equals, FeedFrameCodec.encode(FeedFrame.Census.EMPTY), timeoutMillis)
                 .handle((answers, failure) -> failure == null && !answers.isEmpty()
-                        && FeedFrameCodec.decode(answers.get(0)) instanceof FeedFrame.Census census ? census
+                        && FeedFrameCodec.decode(answers.getFirst()) instanceof FeedFrame.Census census ? census
                                 : FeedFrame.Census.EMPTY);
     }
 
@@ -517,7 +517,8 @@ public final class RunningApplications implements KnownApplications {
         ofMembers.forEach((member, announced) -> {
             if (announced.builds().contains(build)) {
                 routes.add(new RepeatedCheck.Route(member, timeoutMillis -> checkers.ask(member::equals, request, timeoutMillis)
-                        .thenApply(responses -> responses.isEmpty() ? QueryableApplication.NOT_CHECKED : responses.get(0))));
+                        .thenApply(
+                                responses -> responses.isEmpty() ? QueryableApplication.NOT_CHECKED : responses.getFirst())));
             }
         });
         return routes;

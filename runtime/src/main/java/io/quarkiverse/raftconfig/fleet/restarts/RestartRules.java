@@ -287,7 +287,7 @@ public final class RestartRules {
 
     private RestartStep claim(List<Instance> candidates) {
         Before before = Objects.requireNonNull(progress.before());
-        Instance first = candidates.get(0);
+        Instance first = candidates.getFirst();
         int serving = group.select(Instance::serves).size();
         String obstacle = obstacle(group, first);
         if (serving < before.ready()) {
@@ -306,7 +306,7 @@ public final class RestartRules {
     /** One member, or one follower until the values have passed their probation. Then a quarter. */
     private int atOnce(Instance first) {
         List<Instance> ofBuild = group.select(it -> it.build().equals(first.build()) && it.serves());
-        return first.isMember() || !probation.isPassedFor(first) ? 1 : Math.max(1, Math.min(AT_ONCE_MAX, ofBuild.size() / 4));
+        return first.isMember() || !probation.isPassedFor(first) ? 1 : Math.clamp(ofBuild.size() / 4, 1, AT_ONCE_MAX);
     }
 
     private RestartStep advance(List<Instance> leaving) {

@@ -159,7 +159,7 @@ final class DownstreamNode {
         }
         return List.of(tried != null && tried.step() == Step.CALL
                 ? new TrialBranch(process, presence, 0, tally.readyBuilds(),
-                        tally.results().size() == 1 ? tally.results().get(0).instance() : "")
+                        tally.results().size() == 1 ? tally.results().getFirst().instance() : "")
                 : new TrialBranch(process, presence, tally.open() + tally.fine(), List.of(), ""));
     }
 

@@ -78,7 +78,7 @@ final class MovingInstances {
     private TrialTally votes(long process, long instances, boolean isLost) {
         TrialBranch known = called.get(process);
         InstanceResult result = new InstanceResult(known == null ? "" : known.node(),
-                known == null ? "an instance" : known.readyBuilds().get(0).application(), isLost ? Vote.LOST : Vote.OPEN,
+                known == null ? "an instance" : known.readyBuilds().getFirst().application(), isLost ? Vote.LOST : Vote.OPEN,
                 isLost ? DownstreamNode.LOST : MOVING);
         return new TrialTally(isLost ? 0 : instances, 0, 0, isLost ? instances : 0, 0, 0, List.of(), List.of(result));
     }

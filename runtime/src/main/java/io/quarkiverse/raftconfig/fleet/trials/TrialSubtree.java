@@ -148,8 +148,8 @@ final class TrialSubtree {
         List<DownstreamNode> busy = able.stream().filter(it -> it.hasTraffic(build::equals)).toList();
         List<DownstreamNode> best = busy.isEmpty() && !(self.build().equals(build) && own.hasTraffic()) ? able : busy;
         if (!best.isEmpty()) {
-            if (!chooseProcess(best.get(0), build)) {
-                best.get(0).one.add(build);
+            if (!chooseProcess(best.getFirst(), build)) {
+                best.getFirst().one.add(build);
             }
             return true;
         }

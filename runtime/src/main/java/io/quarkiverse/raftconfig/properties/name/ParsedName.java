@@ -207,7 +207,7 @@ public final class ParsedName {
     /** The name before its first bracket: {@code a.b} for {@code a.b[0].c}, and for {@code a.b}. */
     public String root() {
         List<String> before = beforeBrackets();
-        return before.isEmpty() ? text : before.get(0);
+        return before.isEmpty() ? text : before.getFirst();
     }
 
     @Override
@@ -221,7 +221,7 @@ public final class ParsedName {
     }
 
     private Segment last() {
-        return segments().get(segments().size() - 1);
+        return segments().getLast();
     }
 
     /** Earlier versions may have stored several profiles in a row, and profiles in braces. */

@@ -78,7 +78,7 @@ public final class SecretNames {
     /** Whether the last word of {@code name} is that of a switch, a number or a duration. */
     public static boolean describesSecret(String name) {
         List<String> words = words(name);
-        return !words.isEmpty() && DESCRIPTIONS.contains(words.get(words.size() - 1));
+        return !words.isEmpty() && DESCRIPTIONS.contains(words.getLast());
     }
 
     private static boolean endsLikeSecret(List<String> words) {
@@ -90,7 +90,7 @@ public final class SecretNames {
     private static boolean endsWithOne(List<List<String>> endings, List<String> words) {
         for (List<String> ending : endings) {
             int start = words.size() - ending.size();
-            if (start >= 0 && words.get(start).equals(ending.get(0)) && words.subList(start, words.size()).equals(ending)) {
+            if (start >= 0 && words.get(start).equals(ending.getFirst()) && words.subList(start, words.size()).equals(ending)) {
                 return true;
             }
         }
@@ -118,22 +118,23 @@ public final class SecretNames {
         List<String> words = words(setting);
         if ((StorableSettings.haveFormOf(name) && !plain.contains(".headers.")) || plain.startsWith(SAME_SITE)) {
             return true;
-        } else if (words.isEmpty() || !setting.equals(String.join("-", words)) || MAPS.contains(group.get(group.size() - 1))) {
+        } else if (words.isEmpty() || !setting.equals(String.join("-", words)) || MAPS.contains(group.getLast())) {
             return false;
         }
         // A token or credentials may only be what the setting is about, as in token-cache-time-to-live.
         if (haveSecretWord(setting.replace("token", "").replace("credential", "")) || isEntryOfSecret(group, words)) {
             return false;
         }
-        String last = words.get(words.size() - 1);
-        return VERBS.contains(words.get(0)) || words.contains("allow")
+        String last = words.getLast();
+        return VERBS.contains(words.getFirst()) || words.contains("allow")
                 || (!VALUES.contains(last) && !isSecret("", last) && !endsLikeSecret(words));
     }
 
     /** True for {@code password.prod}, but not for {@code client-secret.method} or {@code token.age}. */
     private static boolean isEntryOfSecret(List<String> group, List<String> setting) {
         int last = group.size() - 1;
-        return setting.size() == 1 && !ATTRIBUTES.contains(setting.get(0)) && !setting.get(0).equals("method") && last > 0
+        return setting.size() == 1 && !ATTRIBUTES.contains(setting.getFirst()) && !setting.getFirst().equals("method")
+                && last > 0
                 && !hasToken(group.get(last)) && isSecret(group.get(last - 1), group.get(last));
     }
 
@@ -144,7 +145,7 @@ public final class SecretNames {
             return false;
         }
         List<String> words = words(plain);
-        if (words.isEmpty() || DESCRIPTIONS.contains(words.get(words.size() - 1)) || isAttribute(plain)) {
+        if (words.isEmpty() || DESCRIPTIONS.contains(words.getLast()) || isAttribute(plain)) {
             return false;
         }
         String before = "";
@@ -168,7 +169,7 @@ public final class SecretNames {
         int dot = name.lastIndexOf('.');
         return ATTRIBUTES.contains(name.substring(dot + 1).toLowerCase(Locale.ROOT))
                 && Stream.of(name.substring(0, Math.max(0, dot)).split("\\.")).map(SecretNames::words).noneMatch(
-                        it -> !it.isEmpty() && isSecret(it.size() < 2 ? "" : it.get(it.size() - 2), it.get(it.size() - 1)));
+                        it -> !it.isEmpty() && isSecret(it.size() < 2 ? "" : it.get(it.size() - 2), it.getLast()));
     }
 
     private static boolean isSecret(String before, String word) {

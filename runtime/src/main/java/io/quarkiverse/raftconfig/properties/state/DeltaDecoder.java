@@ -42,7 +42,7 @@ public final class DeltaDecoder {
      * @throws MalformedStateException if the step does not begin there, or is malformed
      */
     public PublishedState apply(@Nullable PublishedState before) {
-        InputStream all = parts.size() == 1 ? parts.get(0)
+        InputStream all = parts.size() == 1 ? parts.getFirst()
                 : new SequenceInputStream(Collections.enumeration(List.copyOf(parts)));
         parts.clear();
         bytes = 0;

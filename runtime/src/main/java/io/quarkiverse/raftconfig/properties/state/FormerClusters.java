@@ -31,7 +31,7 @@ public record FormerClusters(List<String> ids) {
         }
         List<String> all = new ArrayList<>(ids);
         all.remove(id);
-        all.add(0, id);
+        all.addFirst(id);
         return new FormerClusters(all.subList(0, Math.min(all.size(), MAX)));
     }
 

@@ -48,7 +48,8 @@ record HistoryTrimmer(HistoryLimits limits, long nowMillis, boolean isByOwner) {
         } else if (!isByOwner || limits.revisions() == 0 || !shares.hasApplication()) {
             return history.withoutOldest();
         } else if (tooOld || !shares.hasSeveralApplications()) {
-            return history.withoutOldestOf(PropertyOwners.of(history.kept().firstEntry().getValue().changes().get(0).name()));
+            return history
+                    .withoutOldestOf(PropertyOwners.of(history.kept().firstEntry().getValue().changes().getFirst().name()));
         }
         String owner = shares.largest(share -> tooMany ? share.revisions().size() : share.sizeBytes());
         // The history may exceed the limit until the next write, so that other owners lose nothing for a large revision.

@@ -119,7 +119,7 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
         if (durations.isEmpty()) {
             return null;
         }
-        PlannedChange first = durations.get(0).change();
+        PlannedChange first = durations.getFirst().change();
         return new NextPlanStep(null, new Transaction(first.by(), first.comment(), null, durations.stream()
                 .flatMap(it -> Stream.of(Plans.done(it), new Change(it.shortened(now), it.value(), Expectation.none())))
                 .toList()).causedBy(cause(Cause.Kind.PLAN_SHORTENING, first, state)), null);
@@ -128,7 +128,7 @@ public record NextPlanStep(PlannedChange.@Nullable Kind kind, Transaction transa
     /** Of those that {@code included} accepts, the first and all from the same revision. */
     private static List<Plan> firstTogether(List<Plan> plans, Predicate<Plan> included) {
         List<Plan> all = plans.stream().filter(included).toList();
-        return all.stream().filter(it -> it.change().revision() == all.get(0).change().revision()).toList();
+        return all.stream().filter(it -> it.change().revision() == all.getFirst().change().revision()).toList();
     }
 
     private static NextPlanStep dropping(List<Plan> missed) {

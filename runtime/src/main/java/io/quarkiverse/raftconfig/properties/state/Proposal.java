@@ -167,7 +167,7 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
 
     /** @param parts of one revision, at least one */
     private static Proposal of(List<Property> parts) {
-        Property first = parts.get(0);
+        Property first = parts.getFirst();
         Options options = Options.NONE;
         List<Change> changes = new ArrayList<>();
         for (Property part : parts) {
@@ -221,7 +221,8 @@ public record Proposal(long revision, String by, Instant at, @Nullable String co
 
     /** The application that its approval retires; null for any other proposal. */
     public @Nullable String retires() {
-        return stored.get(0).startsWith(RETIRE, PREFIX.length() + SEAL_LENGTH) ? ParsedName.of(names().get(0)).profile() : null;
+        return stored.getFirst().startsWith(RETIRE, PREFIX.length() + SEAL_LENGTH) ? ParsedName.of(names().getFirst()).profile()
+                : null;
     }
 
     /** What it proposes: a retirement if its names say so, and otherwise {@code named}. */

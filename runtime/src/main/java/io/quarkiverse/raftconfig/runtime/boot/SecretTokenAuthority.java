@@ -42,13 +42,13 @@ final class SecretTokenAuthority implements TokenAuthority {
 
     @Override
     public Issued issue(String application, List<String> profiles, boolean readsSharedSecrets) {
-        ApplicationToken token = ApplicationToken.issue(secrets.get(0), application, profiles, readsSharedSecrets);
+        ApplicationToken token = ApplicationToken.issue(secrets.getFirst(), application, profiles, readsSharedSecrets);
         return new Issued(token.text(), token.key(), token.scope());
     }
 
     @Override
     public String issuer() {
-        return ApplicationToken.issuerOf(secrets.get(0));
+        return ApplicationToken.issuerOf(secrets.getFirst());
     }
 
     @Override

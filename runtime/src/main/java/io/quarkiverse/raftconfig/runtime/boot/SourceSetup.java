@@ -59,7 +59,7 @@ record SourceSetup(ValidatedSettings settings, Schema schema, ConfigSourceContex
         List<String> unlisted = state.properties().keySet().stream().filter(name -> ParsedName.of(name).isReadWith(profiles))
                 .filter(isUnmapped).toList();
         if (!unlisted.isEmpty()) {
-            RaftConfigLog.LOG.notMapped(nodeId, unlisted.size(), unlisted.get(0));
+            RaftConfigLog.LOG.notMapped(nodeId, unlisted.size(), unlisted.getFirst());
         }
     }
 

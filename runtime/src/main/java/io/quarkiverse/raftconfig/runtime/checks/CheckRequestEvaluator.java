@@ -150,7 +150,7 @@ public record CheckRequestEvaluator(CheckRequest checkRequest, LocalValueChecks 
 
     private boolean wasStored(Change change, DecryptedState state) {
         return checkRequest.secrets().contains(change.name()) || state.historyOf(change.name()).stream()
-                .map(revision -> revision.changes().get(0).before())
+                .map(revision -> revision.changes().getFirst().before())
                 .anyMatch(before -> Objects.equals(change.value(), before == null ? null : before.value()));
     }
 

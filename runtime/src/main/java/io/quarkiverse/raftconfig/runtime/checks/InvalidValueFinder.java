@@ -156,12 +156,12 @@ public final class InvalidValueFinder {
             return new Verdict(null, checks.values().uncheckedConstraints(use.declared, use.value).isEmpty(), false);
         }
         String name = PropertyName.printable(use.stored.name());
-        CodedReason first = problems.get(0);
+        CodedReason first = problems.getFirst();
         String problem = use.declared.equals(use.stored.name()) ? first.message()
                 : "is part of " + PropertyName.printable(use.declared) + ", and that " + first.message();
         RaftConfigLog.LOG.storedValueInvalid(node, name, use.stored.revision(), problem);
         String place = first.arguments().getOrDefault("declaredBy",
-                usage.schema().declarationsOf(use.declared).get(0).declaredBy());
+                usage.schema().declarationsOf(use.declared).getFirst().declaredBy());
         return new Verdict(new RejectedValues(place, "the stored value of " + name + " is invalid: it " + problem,
                 List.of(ParsedName.of(use.stored.name()).withoutProfile())), true, preventsStart(use, checks));
     }

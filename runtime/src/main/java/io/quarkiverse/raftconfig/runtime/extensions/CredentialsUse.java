@@ -91,9 +91,9 @@ record CredentialsUse(SmallRyeConfig config, String name, List<String> clients) 
                     String.join(" and ", clients.stream().map(it -> it + SETTING).toList()));
         } else if (ofClients.isEmpty()) {
             throw RaftConfigLog.LOG.noLogin(name,
-                    clients.isEmpty() ? "them" : clients.get(0) + "username and " + clients.get(0) + "password");
+                    clients.isEmpty() ? "them" : clients.getFirst() + "username and " + clients.getFirst() + "password");
         }
-        return ofClients.get(0);
+        return ofClients.getFirst();
     }
 
     /** Without the provider, each client needs the present login in its own settings. */

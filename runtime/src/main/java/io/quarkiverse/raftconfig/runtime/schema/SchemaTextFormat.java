@@ -58,7 +58,7 @@ public final class SchemaTextFormat {
     /** @throws IllegalArgumentException if {@code text} has another format */
     public static Schema read(String text) {
         List<String> lines = text.lines().toList();
-        if (lines.isEmpty() || !lines.get(0).equals(TITLE)) {
+        if (lines.isEmpty() || !lines.getFirst().equals(TITLE)) {
             throw new IllegalArgumentException(RESOURCE + " was not written by this version of quarkus-raft-config. Rebuild "
                     + "the application");
         }

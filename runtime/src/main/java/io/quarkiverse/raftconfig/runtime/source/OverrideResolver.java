@@ -179,7 +179,7 @@ public final class OverrideResolver {
             if (lists.isEmpty()) {
                 return after.find(written) == null && isOfLowerSource(plain) ? List.of(plain) : List.of();
             }
-            String list = lists.get(0);
+            String list = lists.getFirst();
             return winner(list).isReplicated() ? List.<String> of()
                     : config.getIndexedProperties(list).stream()
                             .filter(name -> !hasElement(after, profile + element(name)) && isOfLowerSource(name))
@@ -190,7 +190,7 @@ public final class OverrideResolver {
     /** {@code a[1]} for {@code a[1].b}. */
     private static String element(String name) {
         List<ParsedName.Segment> indexes = ParsedName.of(name).indexes();
-        return indexes.isEmpty() ? name : indexes.get(0).upToHere();
+        return indexes.isEmpty() ? name : indexes.getFirst().upToHere();
     }
 
     private static boolean hasElement(HypotheticalState state, String element) {

@@ -21,9 +21,9 @@ class BurstOfChangesTest {
     void changesThatArriveTogetherShareANotificationThatHasEachRevision() {
         // given a follower with a listener that reads the history, as a watch does
         StoreWithServices store = new StoreWithServices(1, 1, 0);
-        long first = store.followers.get(0).state().revision() + 1;
+        long first = store.followers.getFirst().state().revision() + 1;
         List<List<Long>> notifications = new ArrayList<>();
-        store.followers.get(0).addListener(new NodeListener() {
+        store.followers.getFirst().addListener(new NodeListener() {
             @Override
             public void stateChanged(PublishedState before, PublishedState after) {
                 notifications.add(after.history().after(before.revision()).stream().map(Revision::revision).toList());

@@ -68,12 +68,12 @@ class FollowersOfMembersTest {
 
         // when another one learns of a failed start, and the first comes back
         InstanceStart failed = new InstanceStart(1, new ApplicationBuild("orders", "1"), "orders-1", 20,
-                cluster.node(members.get(0)).clock().wallClockMillis(), 1, InstanceStart.Outcome.FAILED);
-        var _ = cluster.fleet(members.get(0)).reportStart(failed);
+                cluster.node(members.getFirst()).clock().wallClockMillis(), 1, InstanceStart.Outcome.FAILED);
+        var _ = cluster.fleet(members.getFirst()).reportStart(failed);
         cluster.time().passMillis(1_000);
-        cluster.crash(members.get(0));
+        cluster.crash(members.getFirst());
         cluster.start(members.get(2));
-        cluster.start(members.get(0));
+        cluster.start(members.getFirst());
         cluster.time().passMillis(10_000);
 
         // then all give the same answer
@@ -120,12 +120,12 @@ class FollowersOfMembersTest {
         cluster.with(base -> TestSettings.with(base, new MembershipSettings(true, List.of("n1:7420"), null, 3, 0, 0)));
         cluster.startJoiner(joiner);
         cluster.time().passMillis(10_000);
-        assertThat(check(members.get(0)).unchecked()).isEmpty();
+        assertThat(check(members.getFirst()).unchecked()).isEmpty();
         runs(joiner, build);
         cluster.time().passMillis(100);
 
         // then all know that there is only one build
-        assertThat(check(members.get(0))).isEqualTo(CombinedCheckResults.NOT_ASKED);
+        assertThat(check(members.getFirst())).isEqualTo(CombinedCheckResults.NOT_ASKED);
         assertThat(check(joiner)).isEqualTo(CombinedCheckResults.NOT_ASKED);
     }
 

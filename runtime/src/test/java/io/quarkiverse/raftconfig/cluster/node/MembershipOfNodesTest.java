@@ -234,7 +234,7 @@ class MembershipOfNodesTest {
             writer.check(rest);
 
             // and it accepts them again when it is a member again
-            cluster.get(change(cluster, rest.get(0), List.of(N1, N2, N3)));
+            cluster.get(change(cluster, rest.getFirst(), List.of(N1, N2, N3)));
             cluster.await(() -> cluster.node(leaving).status().membershipStatus() == MembershipStatus.VOTER);
             cluster.get(cluster.put(leaving, "a", "1"));
         }

@@ -42,7 +42,7 @@ class RollingRestartsTest {
             every(store, 100, () -> {
                 NodeId through = List.copyOf(store.ready).get(store.random.nextInt(store.ready.size()));
                 writes.add(write(store, through, seed));
-                inProgress.merge(through, writes.get(writes.size() - 1), CompletableFuture::allOf);
+                inProgress.merge(through, writes.getLast(), CompletableFuture::allOf);
             });
 
             for (NodeId member : store.members) {

@@ -114,7 +114,7 @@ class SnapshotInstallTest {
         node.addListener(new NodeListener() {
             @Override
             public void stateChanged(PublishedState before, PublishedState after) {
-                assertThat(before).isSameAs(heard.get(heard.size() - 1));
+                assertThat(before).isSameAs(heard.getLast());
                 heard.add(after);
             }
         });
@@ -131,9 +131,9 @@ class SnapshotInstallTest {
 
         // and the state has only gone forward, in a few large steps
         cluster.time().passMillis(100);
-        assertThat(heard.get(0).revision()).isEqualTo(revision);
+        assertThat(heard.getFirst().revision()).isEqualTo(revision);
         assertThat(heard).extracting(PublishedState::revision).isSorted().doesNotHaveDuplicates();
-        assertThat(heard.get(heard.size() - 1)).isSameAs(node.state());
+        assertThat(heard.getLast()).isSameAs(node.state());
     }
 
     @Test
@@ -206,7 +206,7 @@ class SnapshotInstallTest {
         lossy[0] = false;
         awaitCaughtUp();
         assertThat(offsets().stream().filter(offset -> offset < 4 * CHUNK_BYTES)).doesNotHaveDuplicates();
-        assertThat(chunks).extracting(InstallSnapshot::transferId).containsOnly(chunks.get(0).transferId());
+        assertThat(chunks).extracting(InstallSnapshot::transferId).containsOnly(chunks.getFirst().transferId());
     }
 
     @Test
@@ -298,8 +298,8 @@ class SnapshotInstallTest {
         awaitCaughtUp();
 
         // then it got the newest, and the leader, which has deleted the other one, still works
-        InstallSnapshot last = chunks.get(chunks.size() - 1);
-        assertThat(last.point().last().index()).isEqualTo(chunks.get(0).point().last().index() + 40);
+        InstallSnapshot last = chunks.getLast();
+        assertThat(last.point().last().index()).isEqualTo(chunks.getFirst().point().last().index() + 40);
         assertThat(cluster.node(leader).status().degraded()).isNull();
         assertThat(cluster.leader()).isEqualTo(leader);
     }
@@ -448,7 +448,7 @@ class SnapshotInstallTest {
         assertThat(answer(second)).isEqualTo(expects(2 * CHUNK_BYTES));
 
         // when one comes of an earlier transfer, or term, then it is refused
-        assertThat(answer(chunksOf(snapshot(), 999).get(0))).isInstanceOf(PeerResponse.Failed.class);
+        assertThat(answer(chunksOf(snapshot(), 999).getFirst())).isInstanceOf(PeerResponse.Failed.class);
         InstallSnapshot ofEarlierTerm = new InstallSnapshot(0, 2_000, first.point(), first.sizeBytes(), first.crc(), 0,
                 first.chunk(), first.chunkCrc());
         assertThat(answer(ofEarlierTerm)).isInstanceOf(PeerResponse.Failed.class);
@@ -456,7 +456,7 @@ class SnapshotInstallTest {
 
         // when a later transfer begins, then it takes its place
         List<InstallSnapshot> later = chunksOf(snapshot(), 1_001);
-        assertThat(answer(later.get(0))).isEqualTo(expects(CHUNK_BYTES));
+        assertThat(answer(later.getFirst())).isEqualTo(expects(CHUNK_BYTES));
         assertThat(answer(whole.get(2))).isInstanceOf(PeerResponse.Failed.class);
 
         // when all of it has come, then it is installed, and needs not come again
@@ -464,9 +464,9 @@ class SnapshotInstallTest {
             assertThat(answer(chunk)).isEqualTo(expects(chunk.offset() + CHUNK_BYTES));
         }
         long before = cluster.node(away).state().revision();
-        assertThat(answer(later.get(later.size() - 1))).isEqualTo(new PeerResponse.SnapshotInstalled());
+        assertThat(answer(later.getLast())).isEqualTo(new PeerResponse.SnapshotInstalled());
         assertThat(cluster.node(away).state().revision()).isGreaterThan(before);
-        assertThat(answer(later.get(0))).isEqualTo(new PeerResponse.SnapshotInstalled());
+        assertThat(answer(later.getFirst())).isEqualTo(new PeerResponse.SnapshotInstalled());
         awaitCaughtUp();
     }
 
@@ -478,7 +478,7 @@ class SnapshotInstallTest {
         cluster.await(() -> !chunks.isEmpty());
         byte[] content = snapshot();
         List<InstallSnapshot> mixed = new ArrayList<>(chunksOf(content, 1_000));
-        InstallSnapshot last = mixed.remove(mixed.size() - 1);
+        InstallSnapshot last = mixed.removeLast();
         mixed.forEach(this::answer);
         byte[] other = last.chunk().toArray();
         other[0]++;
@@ -495,7 +495,7 @@ class SnapshotInstallTest {
         loseChunks((receiver, chunk) -> true);
         cluster.start(away);
         cluster.await(() -> !chunks.isEmpty());
-        InstallSnapshot first = chunksOf(snapshot(), 1_000).get(0);
+        InstallSnapshot first = chunksOf(snapshot(), 1_000).getFirst();
         for (long[] wrong : new long[][] { { Long.MAX_VALUE, 0 }, { 1L << 32, 0 }, { 10, 0 }, { first.sizeBytes(), -1 },
                 { first.sizeBytes(), first.sizeBytes() }, { first.sizeBytes(), Long.MAX_VALUE } }) {
             assertThat(answer(new InstallSnapshot(first.term(), 1_000, first.point(), wrong[0], first.crc(), wrong[1],
@@ -569,7 +569,7 @@ class SnapshotInstallTest {
     }
 
     private SnapshotPoint point() {
-        return chunks.get(0).point();
+        return chunks.getFirst().point();
     }
 
     private byte[] snapshot() throws IOException {
@@ -582,7 +582,7 @@ class SnapshotInstallTest {
         List<InstallSnapshot> all = new ArrayList<>();
         for (int at = 0; at < content.length; at += CHUNK_BYTES) {
             byte[] chunk = Arrays.copyOfRange(content, at, Math.min(content.length, at + CHUNK_BYTES));
-            all.add(new InstallSnapshot(chunks.get(0).term(), transferId, point(), content.length, crc(content), at,
+            all.add(new InstallSnapshot(chunks.getFirst().term(), transferId, point(), content.length, crc(content), at,
                     Bytes.wrap(chunk), crc(chunk)));
         }
         assertThat(all.size()).isGreaterThan(3);

@@ -80,7 +80,7 @@ class StateCheckTest {
         cluster.node(odd).addListener(new NodeListener() {
             @Override
             public void stateChanged(PublishedState before, PublishedState after) {
-                assertThat(before).isSameAs(heard.get(heard.size() - 1));
+                assertThat(before).isSameAs(heard.getLast());
                 heard.add(after);
             }
         });
@@ -94,7 +94,7 @@ class StateCheckTest {
         cluster.time().passMillis(1_000);
 
         // then its events continue from the last one
-        assertThat(heard.get(heard.size() - 1)).isSameAs(cluster.node(odd).state());
+        assertThat(heard.getLast()).isSameAs(cluster.node(odd).state());
     }
 
     @Test
@@ -133,8 +133,8 @@ class StateCheckTest {
             cluster.await(() -> odd.stream().allMatch(node -> cluster.node(node).status().degraded() != null));
 
             // when one of them comes to lead, then soon another does, and takes writes
-            var _ = cluster.node(cluster.leader()).askLeader(new PeerRequest.Transfer(5_000, odd.get(0)));
-            cluster.await(() -> odd.get(0).equals(cluster.leaderOrNull()));
+            var _ = cluster.node(cluster.leader()).askLeader(new PeerRequest.Transfer(5_000, odd.getFirst()));
+            cluster.await(() -> odd.getFirst().equals(cluster.leaderOrNull()));
             cluster.time().passMillis(30_000);
             assertThat(cluster.leader()).isNotIn(odd);
             cluster.get(cluster.put(cluster.leader(), "b", "1"));

@@ -32,7 +32,7 @@ class StopDelayTest {
     @Test
     void lastsUntilAnotherVoterIsBack() {
         // when one of the others is to stop, as in a rolling restart
-        CompletableFuture<Void> delay = delay(others.get(0));
+        CompletableFuture<Void> delay = delay(others.getFirst());
         cluster.time().passMillis(60_000);
 
         // then it waits, and both accept writes
@@ -109,7 +109,7 @@ class StopDelayTest {
 
     @Test
     void hasALimit() {
-        CompletableFuture<Void> delay = delay(others.get(0));
+        CompletableFuture<Void> delay = delay(others.getFirst());
         assertMillis(delay, TIMEOUT_MILLIS + 1_000);
     }
 

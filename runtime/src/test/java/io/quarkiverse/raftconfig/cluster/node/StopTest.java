@@ -25,7 +25,7 @@ class StopTest {
         for (int i = 0; i < 50; i++) {
             writes.add(cluster.put(leader, "name" + i, "value"));
         }
-        cluster.time().schedule(100, () -> assertThat(writes.get(0).toCompletableFuture()).isNotDone());
+        cluster.time().schedule(100, () -> assertThat(writes.getFirst().toCompletableFuture()).isNotDone());
 
         // when it is stopped
         cluster.time().passMillis(0);

@@ -31,7 +31,7 @@ class ThreeNodesTest {
         Set<ClusterId> clusters = ALL.stream().map(id -> cluster.node(id).status().identity().clusterId())
                 .collect(Collectors.toSet());
         assertThat(clusters).hasSize(1).doesNotContainNull();
-        assertThat(cluster.leader()).isEqualTo(ALL.get(0));
+        assertThat(cluster.leader()).isEqualTo(ALL.getFirst());
         assertThat(cluster.time().nowMillis()).isLessThan(500);
     }
 

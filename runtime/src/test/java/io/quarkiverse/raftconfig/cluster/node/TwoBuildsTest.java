@@ -70,13 +70,14 @@ class TwoBuildsTest {
         }
 
         // then all nodes that answer requests have the same values after a rollback
-        long back = cluster.node(SAME.get(0)).state().history().oldestRevision();
+        long back = cluster.node(SAME.getFirst()).state().history().oldestRevision();
         cluster.get(
-                cluster.node(SAME.get(0)).propose(new Rollback("test", null, null, back, ""), VirtualCluster.TIMEOUT_MILLIS));
+                cluster.node(SAME.getFirst()).propose(new Rollback("test", null, null, back, ""),
+                        VirtualCluster.TIMEOUT_MILLIS));
         for (NodeId node : cluster.running()) {
             if (cluster.node(node).status().degraded() == null) {
                 cluster.get(cluster.node(node).readLinearizable(VirtualCluster.TIMEOUT_MILLIS));
-                assertThat(cluster.value(node, "a")).isEqualTo(cluster.value(SAME.get(0), "a"));
+                assertThat(cluster.value(node, "a")).isEqualTo(cluster.value(SAME.getFirst(), "a"));
             }
         }
 
@@ -85,7 +86,7 @@ class TwoBuildsTest {
     }
 
     private void lead(NodeId leader) {
-        cluster.node(SAME.get(0)).askLeader(new PeerRequest.Transfer(VirtualCluster.TIMEOUT_MILLIS, leader));
+        cluster.node(SAME.getFirst()).askLeader(new PeerRequest.Transfer(VirtualCluster.TIMEOUT_MILLIS, leader));
         cluster.await(() -> cluster.node(leader).status().role() == Role.LEADER);
     }
 

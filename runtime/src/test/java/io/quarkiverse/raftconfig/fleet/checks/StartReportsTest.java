@@ -53,12 +53,12 @@ class StartReportsTest {
         add(1, Outcome.LOST);
         add(2, Outcome.FAILED);
         time.passMillis(60_000);
-        assertThat(reports.failures().get(0).failures()).extracting(InstanceStart::id).containsExactly(2L);
+        assertThat(reports.failures().getFirst().failures()).extracting(InstanceStart::id).containsExactly(2L);
 
         // until that member is updated
         isSilent = false;
         time.passMillis(10_000);
-        assertThat(reports.failures().get(0).failures()).hasSize(2);
+        assertThat(reports.failures().getFirst().failures()).hasSize(2);
     }
 
     @Test

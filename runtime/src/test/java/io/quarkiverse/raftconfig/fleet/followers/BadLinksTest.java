@@ -16,7 +16,7 @@ class BadLinksTest {
     private static final HistoryLimits LONG_HISTORY = new HistoryLimits(1_000, Long.MAX_VALUE, Long.MAX_VALUE);
 
     private final Tree tree = new Tree(1, new Tree.Options(1, 0, 0, 10, 1L << 40));
-    private final Follower follower = tree.followers.get(0);
+    private final Follower follower = tree.followers.getFirst();
 
     private void start() {
         tree.change();

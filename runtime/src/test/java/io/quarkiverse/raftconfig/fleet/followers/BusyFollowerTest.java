@@ -51,7 +51,7 @@ class BusyFollowerTest {
     void follow() {
         feedProtocol.publish(new FeedStatus(CLUSTER, STATE, now, List.of(), List.of()));
         step(new FollowInput.TimePassed());
-        step(new FollowInput.Connected(SOURCE, ADDRESSES.get(0)));
+        step(new FollowInput.Connected(SOURCE, ADDRESSES.getFirst()));
         step(new FollowInput.Received(SOURCE, ALIVE));
     }
 

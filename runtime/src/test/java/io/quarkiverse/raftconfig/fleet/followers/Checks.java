@@ -212,7 +212,7 @@ final class Checks {
             FeedStatus now = follower.feedStatus();
             List<Node> path = follower.path();
             return now == null || !now.has(new ClusterRevision(living.id, living.newest().revision()))
-                    || !(path.get(path.size() - 1) instanceof Member);
+                    || !(path.getLast() instanceof Member);
         }).count();
     }
 

@@ -68,7 +68,7 @@ public final class Company implements Holders {
     }
 
     private static SecretEncryption encryption(List<String> keys) {
-        return new SecretEncryption("node", new Keyring(keys.get(0), keys.subList(1, keys.size())), NameRules.DEFAULTS,
+        return new SecretEncryption("node", new Keyring(keys.getFirst(), keys.subList(1, keys.size())), NameRules.DEFAULTS,
                 Map::of);
     }
 
@@ -200,7 +200,7 @@ public final class Company implements Holders {
     private void startTrial() {
         List<Change> changes = Stream.of(any(PREFIXES), any(PREFIXES)).distinct().map(this::anyChange).toList();
         List<String> names = changes.stream().map(Change::name).toList();
-        String by = names.size() == 1 ? Objects.requireNonNullElse(ParsedName.of(names.get(0)).profile(), "ann") : "ann";
+        String by = names.size() == 1 ? Objects.requireNonNullElse(ParsedName.of(names.getFirst()).profile(), "ann") : "ann";
         FeedFrame.About about = new FeedFrame.About(names, by, "a", 1_000, 0, "");
         List<String> all = SCOPES.stream().map(TokenScope::application).toList();
         long trial = random.nextLong();

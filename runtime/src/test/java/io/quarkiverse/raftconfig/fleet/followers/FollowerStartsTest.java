@@ -93,7 +93,7 @@ class FollowerStartsTest {
 
     @Test
     void restartedMembersLearnTheGoodStartsAgainAndSeeNoFailure() {
-        report(leaves.get(0), Outcome.GOOD);
+        report(leaves.getFirst(), Outcome.GOOD);
         tree.members.forEach(Member::kill);
         store.clear();
         tree.time.passMillis(20_000);

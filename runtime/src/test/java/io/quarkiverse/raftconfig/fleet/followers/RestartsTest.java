@@ -138,7 +138,7 @@ class RestartsTest {
                 .allMatch(it -> alone.contains(it.source()));
 
         // when
-        alone.get(0).kill();
+        alone.getFirst().kill();
         tree.change();
 
         // then only the killed follower lacks the change

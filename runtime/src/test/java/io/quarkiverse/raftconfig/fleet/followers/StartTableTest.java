@@ -115,7 +115,7 @@ class StartTableTest {
         }
 
         // then
-        assertThat(table.failures(0, true).get(0).failures()).noneMatch(InstanceStart::isOfJob);
+        assertThat(table.failures(0, true).getFirst().failures()).noneMatch(InstanceStart::isOfJob);
     }
 
     private InstanceStart addOf(ProcessOrigin origin, Outcome outcome) {
@@ -163,7 +163,7 @@ class StartTableTest {
         IntStream.range(0, 1_000).forEach(i -> add(ORDERS, 20, FAILED));
 
         assertThat(table.since(0)).hasSize(1 + StartTable.STARTS_MAX).startsWith(good);
-        assertThat(table.failures(0, true).get(0).latest().id()).isEqualTo(lastId);
+        assertThat(table.failures(0, true).getFirst().latest().id()).isEqualTo(lastId);
     }
 
     @Test

@@ -80,7 +80,7 @@ final class Tree {
         for (String name : List.of("a", "b", "c")) {
             members.add(new Member(this, name));
         }
-        leader = members.get(0);
+        leader = members.getFirst();
         List<String> addresses = new ArrayList<>(List.of("members", "members"));
         if (options.followers < 1_000 && options.serving > 0) {
             // Followers that know each other, which is what rings are made of.

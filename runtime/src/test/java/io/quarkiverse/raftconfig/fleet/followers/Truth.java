@@ -62,7 +62,7 @@ public final class Truth {
     }
 
     public Cluster living() {
-        return clusters.get(clusters.size() - 1);
+        return clusters.getLast();
     }
 
     List<ClusterId> before(Cluster cluster) {

@@ -470,7 +470,7 @@ class RestartRulesTest {
     @Test
     void membersAreRestartedByHandWhileOneCannotMakeTheSteps() {
         members("a", "b", "c");
-        instances.set(0, instances.get(0).with(null));
+        instances.set(0, instances.getFirst().with(null));
 
         assertThat(step()).returns(State.INCOMPLETE, RestartStep::state).extracting(RestartStep::detail).asString()
                 .contains("Finish its update");

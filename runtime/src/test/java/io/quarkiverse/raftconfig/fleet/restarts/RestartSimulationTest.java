@@ -50,7 +50,7 @@ class RestartSimulationTest {
             service.hasRunMethod = random.nextBoolean();
             service.write(ZONE, service.anyBadValue());
             runJobs(service);
-            SimulatedCaller first = callers(service, 1).get(0);
+            SimulatedCaller first = callers(service, 1).getFirst();
 
             // when the value is not undone, and somebody asks again, often after an unrelated write
             SimulatedCaller second = new SimulatedCaller(service);
@@ -98,7 +98,7 @@ class RestartSimulationTest {
             SimulatedService service = service(random);
             service.warmUpMillis = 45_000;
             service.write(ZONE, "good");
-            SimulatedCaller caller = callers(service, 1).get(0);
+            SimulatedCaller caller = callers(service, 1).getFirst();
 
             service.run();
 
@@ -204,7 +204,7 @@ class RestartSimulationTest {
     /** A second one often begins at the same moment as the first. */
     private static List<SimulatedCaller> callers(SimulatedService service, int count) {
         List<SimulatedCaller> callers = Stream.generate(() -> new SimulatedCaller(service)).limit(count).toList();
-        service.after(0, callers.get(0)::begin);
+        service.after(0, callers.getFirst()::begin);
         callers.stream().skip(1)
                 .forEach(it -> service.after(service.random.nextInt(service.random.nextBoolean() ? 300 : 40_000), it::begin));
         return callers;

@@ -277,8 +277,8 @@ final class SimulatedService {
     void rollOut(int attemptsLeft) {
         List<Slot> old = select(it -> it.build.equals(build(1)));
         if (!old.isEmpty() && select(it -> it.isOfService() && !it.getsRequests()).isEmpty()) {
-            old.get(0).build = build(2);
-            old.get(0).replace();
+            old.getFirst().build = build(2);
+            old.getFirst().replace();
             faultAt = now;
         }
         if (attemptsLeft > 0) {

@@ -98,7 +98,7 @@ class RequestComparisonTest {
         assertThat(play(20, Phase.TRYING, 0, PAY, 200).worse()).isEmpty();
         assertThat(comparison.hasSeenWork()).isFalse();
 
-        comparison.ended(now, streams.get(0), 200);
+        comparison.ended(now, streams.getFirst(), 200);
         assertThat(comparison.hasSeenWork()).isTrue();
     }
 

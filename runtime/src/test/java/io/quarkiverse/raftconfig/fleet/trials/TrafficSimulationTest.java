@@ -122,7 +122,7 @@ class TrafficSimulationTest {
         trial.accepted = List.of(kind);
         Verdict verdict = trial.run(FIRST);
         assertThat(verdict.reason()).isEqualTo(Reason.AGREED);
-        assertThat(verdict.results().get(0).text()).contains(". Accepted: ");
+        assertThat(verdict.results().getFirst().text()).contains(". Accepted: ");
 
         trial.accepted = List.of(ObjectionKind.values()).stream().filter(it -> it != kind).toList();
         assertThat(trial.run(FIRST)).extracting(Verdict::reason, Verdict::objections).containsExactly(Reason.OBJECTED,

@@ -50,7 +50,7 @@ final class TrafficTrial {
                 votes.add(vote(now, step, targets.get(i), traffic.get(i)));
             }
             tallies.add(TrialTally.sum(votes));
-            if (coordinator.next(now, tallies.get(tallies.size() - 1)).step() != step) {
+            if (coordinator.next(now, tallies.getLast()).step() != step) {
                 for (int i = 0; i < instances; i++) {
                     advance(now, coordinator.step(), i == 0, targets.get(i), traffic.get(i));
                 }

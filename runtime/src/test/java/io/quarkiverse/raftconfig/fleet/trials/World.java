@@ -45,9 +45,9 @@ final class World {
         states.add(truth.published());
         write(newValue(), Expectation.none());
         for (int i = 0; i < 3; i++) {
-            members.add(new Instance(this, "member-" + i, BUILDS.get(0), null));
+            members.add(new Instance(this, "member-" + i, BUILDS.getFirst(), null));
         }
-        leader = members.get(0);
+        leader = members.getFirst();
         instances.addAll(members);
         for (int i = 0; i < followers; i++) {
             Instance source = instances.get(random.nextInt(Math.min(instances.size(), 8)));

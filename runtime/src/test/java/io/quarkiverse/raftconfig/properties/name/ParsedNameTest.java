@@ -100,7 +100,7 @@ class ParsedNameTest {
             }
             List<String> ours = new ArrayList<>();
             name.segments()
-                    .forEach(it -> ours.add(it.isInBrackets() ? ours.remove(ours.size() - 1) + it.written() : it.text()));
+                    .forEach(it -> ours.add(it.isInBrackets() ? ours.removeLast() + it.written() : it.text()));
             assertThat(ours).as("%s", name).isEqualTo(smallRyeSegments);
         }
     }

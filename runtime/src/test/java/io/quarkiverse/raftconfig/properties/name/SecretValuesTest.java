@@ -50,7 +50,7 @@ class SecretValuesTest {
         String name = "password.min-length";
         NameRules listed = new NameRules(null, NameRules.matching(List.of("pin")));
 
-        assertThat(NameRules.DEFAULTS.secretRules().get(0).test(name)).isFalse();
+        assertThat(NameRules.DEFAULTS.secretRules().getFirst().test(name)).isFalse();
         assertThat(NameRules.DEFAULTS.secretRules()).anyMatch(rule -> rule.test(name));
         assertThat(listed.secretRules()).allMatch(rule -> rule.test("pin")).noneMatch(rule -> rule.test(name));
     }

@@ -35,12 +35,12 @@ class ConfigStateTest {
         var replaced = applied(put("a", "1"));
 
         // then the equal value counts as a change
-        assertThat(created.results().get(0).property())
+        assertThat(created.results().getFirst().property())
                 .isEqualTo(new Property("a", "1", 1, 1, 1, "ann", Instant.ofEpochMilli(1_000), "why"));
-        assertThat(created.results().get(0).existed()).isFalse();
-        assertThat(replaced.results().get(0).property())
+        assertThat(created.results().getFirst().existed()).isFalse();
+        assertThat(replaced.results().getFirst().property())
                 .isEqualTo(new Property("a", "1", 2, 1, 2, "ann", Instant.ofEpochMilli(2_000), "why"));
-        assertThat(replaced.results().get(0).existed()).isTrue();
+        assertThat(replaced.results().getFirst().existed()).isTrue();
         assertThat(published().revision()).isEqualTo(2);
     }
 
@@ -182,7 +182,7 @@ class ConfigStateTest {
         // and a repetition tells the time of the first time
         assertThat(apply(first.stamped(right))).isInstanceOfSatisfying(Outcome.Applied.class, again -> {
             assertThat(again.repeated()).isTrue();
-            assertThat(again.results().get(0).property()).isEqualTo(published().find("a"));
+            assertThat(again.results().getFirst().property()).isEqualTo(published().find("a"));
         });
     }
 

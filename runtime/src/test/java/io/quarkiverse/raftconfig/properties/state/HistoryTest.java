@@ -56,9 +56,9 @@ class HistoryTest {
         assertThat(second.changes()).extracting(PropertyChange::name).containsExactly("a", "b");
         assertThat(second.changes()).extracting(PropertyChange::type)
                 .containsExactly(PropertyChange.Type.UPDATE, PropertyChange.Type.NEW);
-        assertThat(second.changes().get(0).before())
+        assertThat(second.changes().getFirst().before())
                 .isEqualTo(new Property("a", "1", 1, 1, 1, "ann", Instant.ofEpochMilli(1_000), "first"));
-        assertThat(second.changes().get(0).after()).isEqualTo(published().find("a"));
+        assertThat(second.changes().getFirst().after()).isEqualTo(published().find("a"));
     }
 
     @Test
@@ -72,7 +72,7 @@ class HistoryTest {
 
         // then the revision has it
         assertThat(found(2).changes()).containsExactly(new PropertyChange("a", before, null));
-        assertThat(found(2).changes().get(0).type()).isEqualTo(PropertyChange.Type.REMOVE);
+        assertThat(found(2).changes().getFirst().type()).isEqualTo(PropertyChange.Type.REMOVE);
     }
 
     @Test

@@ -97,7 +97,7 @@ class ProposalReviewTest {
         Proposal waiting = store.propose(put("banner", "Sale"));
 
         // when the first one is approved
-        long end = store.write(put("fee", "2"), approved.removal().get(0));
+        long end = store.write(put("fee", "2"), approved.removal().getFirst());
 
         // then it no longer waits, but both of its revisions show it
         ClientVisibleState visible = store.visible();
@@ -129,7 +129,7 @@ class ProposalReviewTest {
         Proposal retirement = proposeToRetireOrders();
         Proposal other = store.propose(put("%orders.banner", "Sale"));
 
-        store.write(remove("%orders.fee"), retirement.removal().get(0), other.removal().get(0));
+        store.write(remove("%orders.fee"), retirement.removal().getFirst(), other.removal().getFirst());
 
         assertThat(store.visible().endedProposals()).extracting(Proposal.Ended::proposal).containsExactly(retirement);
     }

@@ -96,7 +96,7 @@ class RestoreTest {
 
         // then the last one makes it visible, also on a replica that starts from a snapshot in between
         ConfigState replica = ConfigState.read(new ByteArrayInputStream(image(fresh)));
-        RestorePart last = parts.get(parts.size() - 1);
+        RestorePart last = parts.getLast();
         assertThat(apply(last)).isEqualTo(new Outcome.Restored(10));
         replica.apply(freshIndex, CommandCodec.encode(last));
         assertThat(image(replica)).isEqualTo(image(fresh));
@@ -113,7 +113,7 @@ class RestoreTest {
             assertThat(apply(part)).isEqualTo(new Outcome.PartTaken());
             assertThat(withoutIndex(image(fresh))).isEqualTo(withoutIndex(before));
         }
-        assertThat(apply(parts.get(parts.size() - 1))).isEqualTo(new Outcome.Restored(10));
+        assertThat(apply(parts.getLast())).isEqualTo(new Outcome.Restored(10));
     }
 
     @Test
@@ -153,14 +153,14 @@ class RestoreTest {
     void aStateThatRemembersARefusalIsNotFresh() {
         apply(new Transaction(new Stamp(1_000, 10, 60_000), "", null, "k",
                 List.of(new Change("x", "1", Expectation.present()))));
-        assertThat(apply(large().parts("r").get(0))).isEqualTo(new Outcome.NotRestored(Reason.NOT_FRESH));
+        assertThat(apply(large().parts("r").getFirst())).isEqualTo(new Outcome.NotRestored(Reason.NOT_FRESH));
     }
 
     @Test
     void ofTwoRestoresTheOneThatWasBegunLaterGoesOn() {
         Backup backup = large();
         apply(backup.parts("first").get(0));
-        apply(backup.parts("second").get(0));
+        apply(backup.parts("second").getFirst());
         assertThat(apply(backup.parts("first").get(1))).isEqualTo(new Outcome.NotRestored(Reason.INTERRUPTED));
         assertThat(apply(backup.parts("second").get(2))).isEqualTo(new Outcome.NotRestored(Reason.INTERRUPTED));
         for (RestorePart part : backup.parts("second").subList(1, backup.parts("second").size() - 1)) {
@@ -186,7 +186,7 @@ class RestoreTest {
 
     @Test
     void whatWouldFillTheStoreIsRefusedWithItsFirstPart() {
-        RestorePart first = large().parts("r").get(0);
+        RestorePart first = large().parts("r").getFirst();
         assertThat(new StoreCapacity(new StoreLimits(10, 1 << 20)).refusal(first, fresh.published())).isNull();
         assertThat(new StoreCapacity(new StoreLimits(9, 1 << 20)).refusal(first, fresh.published()))
                 .contains("limits.properties");
@@ -269,7 +269,7 @@ class RestoreTest {
     }
 
     private static RestorePart last(List<RestorePart> parts) {
-        return parts.get(parts.size() - 1);
+        return parts.getLast();
     }
 
     private Backup backup() {

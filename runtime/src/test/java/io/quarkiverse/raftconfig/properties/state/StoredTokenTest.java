@@ -54,7 +54,7 @@ class StoredTokenTest {
         // given a token
         assertThat(StoredToken.KIND.wasIn(store.published())).isFalse();
         store.write(StoredToken.granting(KEY, ORDERS));
-        StoredToken token = store.visible().tokens().get(0);
+        StoredToken token = store.visible().tokens().getFirst();
         assertThat(token.isIn(store.published())).isTrue();
 
         // when it is withdrawn

@@ -288,7 +288,7 @@ class FollowingNodesTest {
     }
 
     private static String rejection(Supplier<?> request) {
-        return catchThrowableOfType(Refused.class, request::get).violations().get(0).message();
+        return catchThrowableOfType(Refused.class, request::get).violations().getFirst().message();
     }
 
     private EmbeddedNode startMember(String writable) {

@@ -286,7 +286,7 @@ class OtherApplicationsTest {
     }
 
     private CodedViolation rejection(EmbeddedNode through, String name, String value, boolean isDryRun) {
-        return rejections(through, name, value, isDryRun).get(0);
+        return rejections(through, name, value, isDryRun).getFirst();
     }
 
     private List<CodedViolation> rejections(EmbeddedNode through, String name, String value, boolean isDryRun) {

@@ -205,7 +205,7 @@ class RefusedStartTest {
         try (Stream<Path> files = Files.list(data())) {
             List<Path> bySize = files.sorted((one, other) -> Long.compare(other.toFile().length(), one.toFile().length()))
                     .toList();
-            return bySize.get(0);
+            return bySize.getFirst();
         }
     }
 }

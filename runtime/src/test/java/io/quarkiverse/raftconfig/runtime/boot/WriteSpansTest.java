@@ -147,7 +147,7 @@ class WriteSpansTest {
         assertThat(write(leader, Expectation.absent(), 60_000)).isInstanceOf(Outcome.Mismatch.class);
 
         // then that is no error
-        SpanData write = spans(1).get(0);
+        SpanData write = spans(1).getFirst();
         assertThat(text(write, "raft.config.outcome")).isEqualTo("rejected");
         assertThat(write.getStatus().getStatusCode()).isEqualTo(StatusCode.UNSET);
     }
@@ -158,7 +158,7 @@ class WriteSpansTest {
         assertThatThrownBy(() -> write(follower, Expectation.none(), 0)).hasMessageContaining("no leader");
 
         // then the span has the reason
-        SpanData write = spans(1).get(0);
+        SpanData write = spans(1).getFirst();
         assertThat(write.getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
         assertThat(text(write, "error.type")).isEqualTo("no_leader");
     }

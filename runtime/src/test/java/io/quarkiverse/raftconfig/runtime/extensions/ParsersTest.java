@@ -44,7 +44,7 @@ class ParsersTest {
 
     @Test
     void aReactiveUrlWithoutADriverIsRejected() {
-        assertThat(new ReactivePoolConfigValidator().values().get(0).accepts().test("db:5432")).isFalse();
+        assertThat(new ReactivePoolConfigValidator().values().getFirst().accepts().test("db:5432")).isFalse();
     }
 
     private static boolean accepts(ExtensionConfigValidator.ValueRule rule, String value) {

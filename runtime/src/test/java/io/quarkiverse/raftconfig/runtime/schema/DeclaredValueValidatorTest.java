@@ -222,8 +222,8 @@ class DeclaredValueValidatorTest {
 
     @Test
     void onlyAMessageThatTheApplicationHasWrittenIsMarkedAsItsOwn() {
-        CodedReason own = values(mapped("a", ValueType.of(INTEGER), "explained")).problems("a", "11").get(0);
-        CodedReason standard = values(mapped("a", ValueType.of(INTEGER), "perhaps")).problems("a", "0").get(0);
+        CodedReason own = values(mapped("a", ValueType.of(INTEGER), "explained")).problems("a", "11").getFirst();
+        CodedReason standard = values(mapped("a", ValueType.of(INTEGER), "perhaps")).problems("a", "0").getFirst();
 
         assertThat(own.arguments()).containsEntry("explanation", "Too much").containsEntry("ownMessage", "true");
         assertThat(standard.arguments()).doesNotContainKey("ownMessage");

@@ -102,6 +102,6 @@ class ConfiguredSettingNamesTest {
         new SmallRyeConfigBuilder().addDefaultInterceptors().withProfile("staging")
                 .withSources(new PropertiesConfigSource(file, "file", 250), new EnvConfigSource(environment, 300))
                 .withSources(factory).build();
-        return configured.get(0);
+        return configured.getFirst();
     }
 }

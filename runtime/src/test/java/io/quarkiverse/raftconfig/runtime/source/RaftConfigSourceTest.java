@@ -124,7 +124,7 @@ class RaftConfigSourceTest {
                 assertThat(config.getOptionalValue("absent", String.class)).isEmpty();
                 if (read == 500) {
                     assertThat(background).as("prepares once").hasSize(1);
-                    background.remove(0).run();
+                    background.removeFirst().run();
                 }
             }
         }

@@ -48,7 +48,7 @@ final class Faults {
         List<String> addresses = cluster.replicas().stream().map(Load::serveFollowers).toList();
         String secret = "quarkus.raft-config.peer.secret";
         Map.of("quarkus.raft-config.application", "orders", "quarkus.raft-config.follow", String.join(",", addresses), secret,
-                cluster.replicas().get(0).setting(secret)).forEach(follower::set);
+                cluster.replicas().getFirst().setting(secret)).forEach(follower::set);
         follower.set("quarkus.raft-config.data-dir", "");
         cluster.start();
         follower.start();
@@ -74,7 +74,7 @@ final class Faults {
     }
 
     private Duration stop() {
-        return time(cluster.allBut(leader()).get(0)::stop);
+        return time(cluster.allBut(leader()).getFirst()::stop);
     }
 
     /** Waits until all members are ready. */

@@ -101,7 +101,7 @@ final class FleetLoad {
         String id = "serving-" + serving.size();
         Replica node = new Replica(id, Ports.free(), directory.resolve(id), storeJar, ReadyMadeStore.JVM,
                 Map.of("quarkus.raft-config.follow", String.join(",", store.addresses()), "quarkus.raft-config.peer.secret",
-                        store.members().get(0).setting("quarkus.raft-config.peer.secret")));
+                        store.members().getFirst().setting("quarkus.raft-config.peer.secret")));
         node.set("quarkus.raft-config.data-dir", "");
         ReadyMadeStore.configure(node);
         node.start();
@@ -111,7 +111,7 @@ final class FleetLoad {
 
     private void measure(ReadyMadeStore store) throws IOException {
         Replica leader = store.leader();
-        Replica member = store.cluster().allBut(leader).get(0);
+        Replica member = store.cluster().allBut(leader).getFirst();
         // The last application has found the members full, if any has.
         measureWrites("an own write", leader, "%25" + nameOf(nodes.size() / INSTANCES - 1) + ".load.0",
                 nodes.subList(nodes.size() - INSTANCES, nodes.size()));
@@ -119,14 +119,14 @@ final class FleetLoad {
 
         measureAtRest("a member", member);
         if (!serving.isEmpty()) {
-            measureAtRest("a follower that serves", serving.get(0));
+            measureAtRest("a follower that serves", serving.getFirst());
         }
     }
 
     private void measureKill(ReadyMadeStore store) {
         Replica leader = store.leader();
         long killed = System.nanoTime();
-        store.cluster().allBut(leader).get(0).kill();
+        store.cluster().allBut(leader).getFirst().kill();
         awaitRevision(nodes, write(leader, "load.shared"));
         out.println("  after kill -9 of a member, all have a new shared value after "
                 + Percentiles.millis(Duration.ofNanos(System.nanoTime() - killed)));

@@ -52,7 +52,7 @@ final class FollowersLoad {
         this.cluster = cluster;
         this.directory = directory;
         this.out = out;
-        this.secret = cluster.replicas().get(0).setting("quarkus.raft-config.peer.secret");
+        this.secret = cluster.replicas().getFirst().setting("quarkus.raft-config.peer.secret");
     }
 
     /**
@@ -156,7 +156,7 @@ final class FollowersLoad {
     /** First the leader and a process at once, then the other members. */
     private Stretch kills(int count) throws IOException, InterruptedException {
         Replica leader = cluster.awaitLeader(TIMEOUT);
-        FollowersProcess lost = alive.remove(0);
+        FollowersProcess lost = alive.removeFirst();
         List<CpuMeter> others = alive.stream().map(it -> new CpuMeter(it.handle())).toList();
         long from = Shown.nowMicros();
         leader.kill();
@@ -197,7 +197,7 @@ final class FollowersLoad {
         // Nothing else follows the members any more, so this one gets the whole history.
         ManyFollowers observer = new ManyFollowers(secret, addresses, shown -> {
         });
-        FollowerNode node = observer.start(1, 1).get(0);
+        FollowerNode node = observer.start(1, 1).getFirst();
         ShownStates states = new ShownStates(node.state(), acknowledgedAtMicros);
         observer.stop();
         for (FollowersProcess process : ended) {

@@ -335,7 +335,7 @@ public final class Load {
     private void followerStart(List<Path> apps) throws IOException {
         try (Cluster cluster = Cluster.of(APP.toAbsolutePath(), DIRECTORY.resolve("follower-start").toAbsolutePath(),
                 Cluster.SMALL_JVM, 1)) {
-            Replica member = cluster.replicas().get(0);
+            Replica member = cluster.replicas().getFirst();
             String address = serveFollowers(member);
             cluster.start();
             StartUp.fill(member);

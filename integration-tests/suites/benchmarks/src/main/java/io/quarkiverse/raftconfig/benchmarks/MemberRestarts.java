@@ -89,7 +89,7 @@ final class MemberRestarts {
             measure(new ReadyMadeStore(cluster), sizes);
         }
         if (Etcd.isInstalled()) {
-            measureEtcd(sizes.get(0));
+            measureEtcd(sizes.getFirst());
         } else {
             out.println("etcd is not on the PATH");
         }
@@ -109,7 +109,7 @@ final class MemberRestarts {
                 grow(store, followers, size);
                 settle(store);
                 measureDelivery(readers(store));
-                if (size == sizes.get(0)) {
+                if (size == sizes.getFirst()) {
                     print("follower with its standby link", cpu(store, IDLE_SECONDS), without, size);
                     measureStop(store);
                     settle(store);
@@ -181,7 +181,7 @@ final class MemberRestarts {
 
     private void measureKill(ReadyMadeStore store) {
         Readers readers = readers(store);
-        Replica member = store.cluster().allBut(store.leader()).get(0);
+        Replica member = store.cluster().allBut(store.leader()).getFirst();
         long followers = followersOf(member);
         long begun = System.nanoTime();
         member.kill();

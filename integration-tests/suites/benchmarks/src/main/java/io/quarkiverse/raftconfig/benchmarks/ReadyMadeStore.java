@@ -66,7 +66,7 @@ record ReadyMadeStore(Cluster cluster) implements AutoCloseable {
 
     Replica leader() {
         String id = Awaitility.await().atMost(Cluster.START_TIMEOUT)
-                .until(() -> ask(cluster.alive().get(0), "GET", "status", null).json().path("leader").asText(""),
+                .until(() -> ask(cluster.alive().getFirst(), "GET", "status", null).json().path("leader").asText(""),
                         it -> !it.isEmpty());
         return members().stream().filter(it -> it.id().equals(id)).findFirst().orElseThrow();
     }
@@ -77,13 +77,13 @@ record ReadyMadeStore(Cluster cluster) implements AutoCloseable {
     }
 
     void fill(String application) {
-        ask(members().get(0), "PATCH", "properties", IntStream.range(0, PROPERTIES)
+        ask(members().getFirst(), "PATCH", "properties", IntStream.range(0, PROPERTIES)
                 .mapToObj(it -> "\"%" + application + ".load." + it + "\": \"" + "x".repeat(50) + "\"")
                 .collect(Collectors.joining(", ", "{", "}")), "Content-Type", "application/merge-patch+json");
     }
 
     String token(String application) {
-        return ask(members().get(0), "POST", "applications/" + application + "/tokens", null).json().path("token").asText();
+        return ask(members().getFirst(), "POST", "applications/" + application + "/tokens", null).json().path("token").asText();
     }
 
     /**
@@ -110,7 +110,7 @@ record ReadyMadeStore(Cluster cluster) implements AutoCloseable {
     /** Until the store shows so many applications with so many instances each. */
     void awaitInstances(int applications, int instances) {
         Awaitility.await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(2))
-                .until(() -> ask(members().get(0), "GET", "applications", null).json().path("applications").valueStream()
+                .until(() -> ask(members().getFirst(), "GET", "applications", null).json().path("applications").valueStream()
                         .filter(it -> it.path("name").asText().startsWith("app-")
                                 && it.path("instances").asInt() == instances)
                         .count() == applications);

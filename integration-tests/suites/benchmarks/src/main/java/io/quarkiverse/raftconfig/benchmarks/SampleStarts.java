@@ -52,7 +52,7 @@ final class SampleStarts {
             Map<String, List<String>> settings = new LinkedHashMap<>();
             settings.put("plain", List.of());
             settings.put("follower",
-                    List.of(option("follow", store.addresses().get(0)), option("follow-token", store.token("orders"))));
+                    List.of(option("follow", store.addresses().getFirst()), option("follow-token", store.token("orders"))));
             settings.put("member", List.of("node-id", "data-dir", "members", "peer.host", "peer.port", "peer.secret").stream()
                     .map(it -> option(it, third.setting("quarkus.raft-config." + it))).toList());
             compare(settings);

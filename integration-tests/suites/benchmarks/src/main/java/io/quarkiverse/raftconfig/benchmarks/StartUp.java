@@ -66,8 +66,8 @@ final class StartUp {
             print("CPU until then, s", starts, i, Start::cpuSeconds);
             print("memory resident then, MB", starts, i, Start::residentMegabytes);
             print("live heap, MB", starts, i, Start::heapMegabytes);
-            print("classes", sum(classes.get(i)), sum(classes.get(0)));
-            printPackages(classes.get(i), classes.get(0));
+            print("classes", sum(classes.get(i)), sum(classes.getFirst()));
+            printPackages(classes.get(i), classes.getFirst());
         }
     }
 
@@ -120,7 +120,7 @@ final class StartUp {
     }
 
     private void print(String what, List<List<Start>> starts, int i, ToDoubleFunction<Start> figure) {
-        print(what, median(starts.get(i), figure), median(starts.get(0), figure));
+        print(what, median(starts.get(i), figure), median(starts.getFirst(), figure));
     }
 
     private void print(String what, double value, double first) {

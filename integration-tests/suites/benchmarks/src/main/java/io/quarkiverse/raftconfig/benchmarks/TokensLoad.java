@@ -144,7 +144,7 @@ record TokensLoad(Path storeJar, Path directory, List<String> jvm, int applicati
     private Replica service(Path jar, ReadyMadeStore store, String id) {
         store.fill("orders");
         Replica service = new Replica(id, Ports.free(), directory.resolve(id), jar, jvm,
-                Map.of("quarkus.raft-config.follow", store.addresses().get(0), "QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN",
+                Map.of("quarkus.raft-config.follow", store.addresses().getFirst(), "QUARKUS_RAFT_CONFIG_FOLLOW_TOKEN",
                         store.token("orders")));
         service.set("quarkus.raft-config.data-dir", "");
         return service;

@@ -59,7 +59,7 @@ final class WatchLoad {
     void measure(Duration duration) throws IOException {
         cluster.start();
         Replica leader = cluster.awaitLeader(Cluster.START_TIMEOUT);
-        Replica watched = cluster.allBut(leader).get(0);
+        Replica watched = cluster.allBut(leader).getFirst();
         Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         try (var gauge = new Gauge(watched); var load = new HttpLoad(16, List.of(leader))) {
             long heapBefore = gauge.liveHeapBytes();

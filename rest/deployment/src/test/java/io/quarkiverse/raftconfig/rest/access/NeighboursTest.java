@@ -134,7 +134,7 @@ class NeighboursTest {
             List<Integer> statuses = new ArrayList<>();
             for (String user : List.of("olga", "olga", "olga", "olga", "olga", "otto", "bill", "root")) {
                 watches.add(watch(user));
-                statuses.add(watches.get(watches.size() - 1).getResponseCode());
+                statuses.add(watches.getLast().getResponseCode());
             }
 
             assertThat(statuses).containsExactly(200, 200, 200, 200, 429, 429, 200, 200);

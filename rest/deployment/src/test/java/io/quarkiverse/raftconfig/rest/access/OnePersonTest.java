@@ -182,8 +182,8 @@ class OnePersonTest {
         if (lasting.isEmpty()) {
             return false;
         }
-        int status = by(replica, "ben").post(API + "proposals/" + lasting.get(0) + "/approval").statusCode();
-        requests.add("approval of " + lasting.get(0) + ": " + status);
+        int status = by(replica, "ben").post(API + "proposals/" + lasting.getFirst() + "/approval").statusCode();
+        requests.add("approval of " + lasting.getFirst() + ": " + status);
         return status == 200;
     }
 

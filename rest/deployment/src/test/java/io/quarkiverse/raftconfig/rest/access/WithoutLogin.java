@@ -33,7 +33,7 @@ public final class WithoutLogin {
 
     private static int curl(String... arguments) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(arguments);
-        builder.command().add(0, "curl");
+        builder.command().addFirst("curl");
         return builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
     }
 }

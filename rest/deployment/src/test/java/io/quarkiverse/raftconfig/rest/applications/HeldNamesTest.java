@@ -615,7 +615,7 @@ class HeldNamesTest {
         @Singleton
         @SuppressWarnings("UnusedMethod")
         private Plan plan(Instance<Stage> stages, @All List<Lane> lanes) {
-            return new Plan(stages.get().settings.enabled(), lanes.get(0).count());
+            return new Plan(stages.get().settings.enabled(), lanes.getFirst().count());
         }
     }
 

@@ -620,11 +620,11 @@ class NamedApplicationTest {
 
         void ofApplication(@Observes @OnProperty("door.sign") ConfigChanged event, ApplicationView view) {
             view.of(event).change("door.sign").map(PropertyChange::after)
-                    .ifPresent(now -> read.add(event.revision().changes().get(0).name() + " " + now.value()));
+                    .ifPresent(now -> read.add(event.revision().changes().getFirst().name() + " " + now.value()));
         }
 
         void ofStore(@Observes @OnPrefix("%orders.door.") ConfigChanged event) {
-            stored.add(event.revision().changes().get(0).type().name());
+            stored.add(event.revision().changes().getFirst().type().name());
         }
 
         List<String> read() {

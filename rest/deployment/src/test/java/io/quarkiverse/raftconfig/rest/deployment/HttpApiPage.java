@@ -223,7 +223,7 @@ final class HttpApiPage {
         page.append('\n');
         if (schema.getAllOf() != null) {
             List<Schema> parts = schema.getAllOf();
-            page.append("The fields of ").append(type(parts.get(0))).append(", and:\n");
+            page.append("The fields of ").append(type(parts.getFirst())).append(", and:\n");
             parts.stream().skip(1).forEach(this::body);
         } else if (schema.getProperties() == null) {
             page.append("An object whose fields are property names, each ").append(type(schema.getAdditionalPropertiesSchema()))

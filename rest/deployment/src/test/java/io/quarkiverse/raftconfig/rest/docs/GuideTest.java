@@ -73,7 +73,7 @@ class GuideTest {
                 assertThat(last.statusCode()).as(blocks.get(i).text).matches(it -> it < 300 || expected.has("status"));
             } else if (last != null && shown.kind.equals("text")) {
                 // The bean gets the value a moment after a write.
-                Curl read = commands.get(commands.size() - 1);
+                Curl read = commands.getLast();
                 assertThat(read.verb()).isEqualTo("GET");
                 await().atMost(ONE_MINUTE).untilAsserted(
                         () -> assertThat(read.play(server).body()).as(read.url()).isEqualTo(shown.text.strip()));

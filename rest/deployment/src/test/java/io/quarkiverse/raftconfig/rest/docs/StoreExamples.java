@@ -98,7 +98,7 @@ public class StoreExamples {
     }
 
     boolean undoLastChange() {
-        Revision last = store.history("shop.banner").get(0);
+        Revision last = store.history("shop.banner").getFirst();
         try {
             store.undo(last.revision(), WriteOptions.DEFAULTS.withComment("wrong banner"));
             return true;
@@ -134,7 +134,7 @@ public class StoreExamples {
             while (true) {
                 WatchEvent event = watch.next(Duration.ofSeconds(10)).orElseThrow();
                 if (event instanceof WatchEvent.Change change) {
-                    Property banner = change.revision().changes().get(0).after();
+                    Property banner = change.revision().changes().getFirst().after();
                     return banner == null ? "" : banner.value();
                 }
             }

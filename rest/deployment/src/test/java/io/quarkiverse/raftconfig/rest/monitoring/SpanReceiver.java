@@ -61,9 +61,9 @@ final class SpanReceiver implements AutoCloseable {
 
     private static byte[] bytes(ByteBuffer message, int number) {
         List<ByteBuffer> fields = fields(message, number);
-        byte[] bytes = new byte[fields.isEmpty() ? 0 : fields.get(0).remaining()];
+        byte[] bytes = new byte[fields.isEmpty() ? 0 : fields.getFirst().remaining()];
         if (bytes.length > 0) {
-            fields.get(0).get(bytes);
+            fields.getFirst().get(bytes);
         }
         return bytes;
     }

@@ -233,7 +233,7 @@ class ApprovalsTest {
                 .patch(API + "properties").then());
         String stored = Proposal.proposing(new Transaction("ann", null, null, List.of(
                 new Change("other", "1", Expectation.none()), new Change("shop.fee", "2", Expectation.none()))),
-                Proposal.Options.NONE).changes().get(0).name();
+                Proposal.Options.NONE).changes().getFirst().name();
         text("9").put(API + "properties/" + stored).then().statusCode(422).body("detail", containsString("/approval"));
         by("ben").delete(API + "properties/" + stored).then().statusCode(422);
         text(stored + "=9").header("If-Match", "*").post(API + "import").then().statusCode(422);

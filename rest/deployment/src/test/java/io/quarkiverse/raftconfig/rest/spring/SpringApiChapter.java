@@ -59,7 +59,7 @@ public class SpringApiChapter {
                         source("fees.card", "1")))
                 // and what else clients read is there
                 .body("name", equalTo("orders")).body("profiles", contains("prod", "eu")).body("label", nullValue())
-                .body("version", equalTo(String.valueOf(store.list("").get(0).revision())));
+                .body("version", equalTo(String.valueOf(store.list("").getFirst().revision())));
 
         // and Spring's profile for none has no source of its own
         get("ann", "orders/default").body("profiles", contains("default"))

@@ -253,7 +253,7 @@ class WatchApiTest {
             problem(given().get(WATCH + "?from=x").then(), 400, "invalid-request");
 
             // until one has ended
-            readers.remove(0).close();
+            readers.removeFirst().close();
             readers.add(openWhenThereIsRoom());
         } finally {
             readers.forEach(EventReader::close);

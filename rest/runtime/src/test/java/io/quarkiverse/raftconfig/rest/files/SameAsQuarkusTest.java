@@ -201,7 +201,7 @@ class SameAsQuarkusTest {
 
     private static SortedMap<String, String> expectedOfEnv(Path file) {
         ConfigSource quarkus = DotEnvConfigSourceProvider
-                .dotEnvSources(file.toUri().toString(), SameAsQuarkusTest.class.getClassLoader()).get(0);
+                .dotEnvSources(file.toUri().toString(), SameAsQuarkusTest.class.getClassLoader()).getFirst();
         return expected(quarkus, quarkus.getProperties().keySet());
     }
 

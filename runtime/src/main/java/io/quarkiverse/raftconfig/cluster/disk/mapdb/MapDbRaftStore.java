@@ -243,7 +243,7 @@ public final class MapDbRaftStore implements RaftStore {
             if (write.install() != null) {
                 delete(superblock.base().index() + 1, superblock.last().index());
             } else if (!write.entries().isEmpty()) {
-                delete(write.entries().get(0).index(), superblock.last().index());
+                delete(write.entries().getFirst().index(), superblock.last().index());
             }
             for (Entry entry : write.entries()) {
                 index.put(entry.index(), records.put(out -> EntryCodec.write(out, entry)));
@@ -266,7 +266,7 @@ public final class MapDbRaftStore implements RaftStore {
         }
         Position last = now.last();
         if (!write.entries().isEmpty()) {
-            last = positionBefore(now, write.entries().get(0).index());
+            last = positionBefore(now, write.entries().getFirst().index());
             for (Entry entry : write.entries()) {
                 if (entry.index() != last.index() + 1 || entry.term() < last.term()) {
                     throw new IllegalArgumentException("entry " + entry.position() + " after " + last);

@@ -124,7 +124,7 @@ public final class StoreWriter {
     private void doNext() {
         List<Job> group = nextGroup();
         try {
-            if (!failed || group.get(0).closes) {
+            if (!failed || group.getFirst().closes) {
                 List<Runnable> callbacks = carryOut(group);
                 onLoop(() -> done(callbacks));
             }
@@ -156,7 +156,7 @@ public final class StoreWriter {
             group.add(jobs.remove());
             bytes += sizeBytes(next);
             next = jobs.peek();
-        } while (next != null && next.write != null && group.get(0).write != null
+        } while (next != null && next.write != null && group.getFirst().write != null
                 && bytes + sizeBytes(next) <= GROUP_BYTES_MAX);
         return group;
     }

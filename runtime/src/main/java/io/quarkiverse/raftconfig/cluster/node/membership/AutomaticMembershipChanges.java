@@ -162,7 +162,7 @@ final class AutomaticMembershipChanges extends NodeComponent {
         promoted.forEach(it -> members.put(it.node(), new WantedMember(null, true)));
         RaftConfigLog.LOG.promotes(self.node().value(),
                 FoundingHost.names(promoted.stream().map(ReplicaId::node).sorted().toList()), settings.voters());
-        change(core, members, node -> false, promoted.get(promoted.size() - 1));
+        change(core, members, node -> false, promoted.getLast());
         return true;
     }
 

@@ -185,7 +185,7 @@ final class PeerRequestCodec {
      * not the connection with all other calls on it.
      */
     private static long timeout(ByteReader in) {
-        return Math.max(0, Math.min(in.i64(), TIMEOUT_MILLIS_MAX));
+        return Math.clamp(in.i64(), 0, TIMEOUT_MILLIS_MAX);
     }
 
     private static SortedMap<NodeId, WantedMember> readMembers(ByteReader in) {

@@ -81,7 +81,7 @@ public final class FileCredentials implements PeerCredentials {
             String[] aliases = stores.keys().getServerAliases(type, null);
             for (String alias : aliases == null ? new String[0] : aliases) {
                 List<X509Certificate> chain = List.of(stores.keys().getCertificateChain(alias));
-                check(chain.get(0), stores.keys().getPrivateKey(alias));
+                check(chain.getFirst(), stores.keys().getPrivateKey(alias));
                 own.add(chain);
             }
         }
@@ -156,7 +156,7 @@ public final class FileCredentials implements PeerCredentials {
      */
     private record Generation(TlsFiles.Stores stores, List<List<X509Certificate>> own) {
         X509Certificate firstToExpire() {
-            return own.stream().map(chain -> chain.get(0)).min(Comparator.comparing(X509Certificate::getNotAfter))
+            return own.stream().map(chain -> chain.getFirst()).min(Comparator.comparing(X509Certificate::getNotAfter))
                     .orElseThrow();
         }
 

@@ -26,7 +26,7 @@ public record FailedStarts(@Nullable InstanceStart lastGood, List<InstanceStart>
     }
 
     public InstanceStart latest() {
-        return failures.get(0);
+        return failures.getFirst();
     }
 
     /**

@@ -197,7 +197,7 @@ final class FollowedState {
 
     private void show(FeedSource source, PublishedState state, long confirmedAtMillis) {
         List<Long> path = new ArrayList<>(source.path);
-        path.add(0, self);
+        path.addFirst(self);
         feedProtocol.publish(new FeedStatus(Objects.requireNonNull(source.cluster), state, confirmedAtMillis, path,
                 List.copyOf(formerClusters), source.leadership));
     }

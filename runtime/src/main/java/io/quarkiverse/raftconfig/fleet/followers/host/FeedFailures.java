@@ -61,7 +61,7 @@ final class FeedFailures {
                             .map(it -> forwarded(it).withMessage("is rejected: " + it.sentence().strip()).at("write"))
                             .toList());
             case UNAVAILABLE -> violations.isEmpty() ? new RequestFailedException(RequestFailure.NO_LEADER, failed.reason())
-                    : RejectedWrite.unchecked(List.of(), forwarded(violations.get(0)));
+                    : RejectedWrite.unchecked(List.of(), forwarded(violations.getFirst()));
             case OUTCOME_UNKNOWN -> new RequestFailedException(RequestFailure.OUTCOME_UNKNOWN, failed.reason());
             case STORE_FULL -> new RequestFailedException(RequestFailure.STORE_FULL, failed.reason());
             case TOO_MANY_REQUESTS -> new RequestFailedException(RequestFailure.TOO_MANY_REQUESTS, failed.reason());

@@ -142,7 +142,7 @@ final class TcpFeedLink extends ChannelInboundHandlerAdapter implements FeedLink
         SslHandler encrypted = channel.pipeline().get(SslHandler.class);
         X509Certificate[] chain = encrypted == null ? null : TlsContexts.chain(encrypted.engine().getSession());
         List<String> names = chain == null ? List.of() : PeerCredentials.dnsNames(chain[0]);
-        name = names.size() == 1 && NodeId.isValid(names.get(0)) ? names.get(0) : null;
+        name = names.size() == 1 && NodeId.isValid(names.getFirst()) ? names.getFirst() : null;
         host = ((InetSocketAddress) channel.remoteAddress()).getAddress().getHostAddress();
         port = ((InetSocketAddress) channel.remoteAddress()).getPort();
         isEncrypted = chain != null;

@@ -59,7 +59,7 @@ public record RollCalls(MemberMessenger messenger, Supplier<@Nullable QueryableA
 
     private CompletionStage<List<Instance>> ask(NodeId member, FeedRequest.RollCall call, long timeoutMillis) {
         return messenger.ask(member::equals, call, timeoutMillis)
-                .thenApply(responses -> !responses.isEmpty() && responses.get(0) instanceof FeedResponse.Present present
+                .thenApply(responses -> !responses.isEmpty() && responses.getFirst() instanceof FeedResponse.Present present
                         ? present.instances()
                         : List.of());
     }

@@ -375,7 +375,7 @@ final class FaultyDisk implements Disk {
                     readFailure = null;
                     throw failed;
                 }
-                int count = Math.min(target.remaining(), Math.max(0, inode.cache.length - (int) position));
+                int count = Math.clamp(inode.cache.length - (int) position, 0, target.remaining());
                 if (count > 0) {
                     target.put(inode.cache, (int) position, count);
                 }

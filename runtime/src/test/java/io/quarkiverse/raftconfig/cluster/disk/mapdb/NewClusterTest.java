@@ -55,7 +55,7 @@ class NewClusterTest {
             before = workload.acknowledged();
         }
         List<Entry> entries = before.log().entries();
-        Position last = entries.get(entries.size() - 1).position();
+        Position last = entries.getLast().position();
         Position at = new Position(last.index() + 1, before.log().hardState().term() + last.term() + 1);
         point = new SnapshotPoint(at, Membership.of(new TreeSet<>(List.of(FIRST)), new TreeMap<>()), at.index());
     }

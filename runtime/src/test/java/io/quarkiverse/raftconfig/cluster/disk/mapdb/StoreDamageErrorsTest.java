@@ -189,7 +189,7 @@ class StoreDamageErrorsTest {
     /** Bytes that nothing relies on may rot: they are overwritten before they matter. */
     @Test
     void rotBehindTheLastFrameIsMendedInSilence() throws IOException {
-        Live last = frames(disk).get(frames(disk).size() - 1);
+        Live last = frames(disk).getLast();
         int free = disk.content(last.file).length - last.to;
         assertThat(free).isGreaterThan(2 * JournalSector.BYTES);
 
@@ -255,7 +255,7 @@ class StoreDamageErrorsTest {
     private boolean bothJournalsAreUsed() {
         List<Live> frames = frames(disk);
         return frames.stream().map(Live::file).distinct().count() == 2
-                && frames.get(frames.size() - 1).to < (JOURNAL_SECTORS - 4) * JournalSector.BYTES;
+                && frames.getLast().to < (JOURNAL_SECTORS - 4) * JournalSector.BYTES;
     }
 
     private static long epochOfImage(FaultyDisk disk) {

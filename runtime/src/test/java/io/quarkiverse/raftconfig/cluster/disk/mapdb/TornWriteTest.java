@@ -76,7 +76,7 @@ class TornWriteTest {
     }
 
     private void tearTheLastFrame(List<Written> frames) throws IOException {
-        Written last = frames.get(frames.size() - 1);
+        Written last = frames.getLast();
         Found with = workload.acknowledged();
         // Every fourth byte, and so each sector's first.
         for (int offset = 0; offset <= last.to - last.from; offset += 4) {

@@ -141,7 +141,7 @@ class VolumeGrowthTest {
     }
 
     private long last() {
-        return log.isEmpty() ? 0 : log.get(log.size() - 1).index();
+        return log.isEmpty() ? 0 : log.getLast().index();
     }
 
     private static MapDbRaftStore open(FaultyDisk disk) throws IOException {

@@ -220,7 +220,7 @@ final class Workload {
         }
         List<Entry> entries = new ArrayList<>(log.entries());
         if (!write.entries().isEmpty()) {
-            entries = new ArrayList<>(entries.subList(0, (int) (write.entries().get(0).index() - log.base().index() - 1)));
+            entries = new ArrayList<>(entries.subList(0, (int) (write.entries().getFirst().index() - log.base().index() - 1)));
             entries.addAll(write.entries());
         }
         long last = log.base().index() + entries.size();

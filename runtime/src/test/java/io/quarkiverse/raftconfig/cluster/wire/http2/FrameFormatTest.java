@@ -148,7 +148,7 @@ class FrameFormatTest {
         FrameReader fresh = new FrameReader((kind, message) -> received.add(new Received(kind, rest(message))));
         assertThatThrownBy(() -> {
             for (int i = 0; i <= FrameFormat.MESSAGE_BYTES_MAX / FrameFormat.PAYLOAD_BYTES_MAX; i++) {
-                fresh.read(parts.get(0).clone());
+                fresh.read(parts.getFirst().clone());
             }
         }).isInstanceOf(MalformedException.class).hasMessageContaining("more than");
         assertThat(received).isEmpty();

@@ -179,7 +179,7 @@ class HostilePortTest {
             awaitConnected(patient, b);
 
             // then they are accepted, the oldest unidentified connections are closed, and one warning is logged
-            assertThat(rest(strangers.get(0))).isEmpty();
+            assertThat(rest(strangers.getFirst())).isEmpty();
             assertThat(logged.messages()).filteredOn(said -> said.contains("have not identified themselves")).hasSize(1);
 
             // and they stay connected, whatever connects later

@@ -95,7 +95,7 @@ class FeedFrameCodecTest {
         assertThat(reader.received(packets.get(0))).isNull();
         assertThat(reader.received(packets.get(1))).isNull();
         assertThat(reader.received(packets.get(2))).isEqualTo(large);
-        all().forEach(next -> assertThat(reader.received(FrameFragmenter.of(next).get(0))).isEqualTo(next));
+        all().forEach(next -> assertThat(reader.received(FrameFragmenter.of(next).getFirst())).isEqualTo(next));
     }
 
     @Test
@@ -106,7 +106,7 @@ class FeedFrameCodecTest {
                         new CodedReason("c", Map.of("k", "v", "k.".repeat(1_000), "v"), "no").at("a"))));
 
         // when its answer is read, then the texts stay
-        assertThat(new FrameFragmenter().received(FrameFragmenter.of(sent).get(0))).isEqualTo(
+        assertThat(new FrameFragmenter().received(FrameFragmenter.of(sent).getFirst())).isEqualTo(
                 new FeedFrame.Answer(8, new FeedResponse.Checked(List.of(ReasonCode.UNSPECIFIED.of("no").at("a"), CODED))));
     }
 

@@ -120,7 +120,7 @@ class FollowerProtocolTest {
     void leavesASourceThatFollowsIt() {
         // given a follower
         follow(OURS);
-        long self = feedStatus().path().get(0);
+        long self = feedStatus().path().getFirst();
 
         // when it turns out that its source gets the state from the follower itself
         FollowEffects effects = step(

@@ -106,8 +106,8 @@ class FeedServerTest {
 
         // then the other one answers in time
         FeedResponse checked = new FeedResponse.Checked(List.of());
-        FeedFrame.Ask second = (FeedFrame.Ask) Objects.requireNonNull(instances.get(0).lastSent);
-        instances.get(0).receive(new FeedFrame.Answer(second.id(), checked));
+        FeedFrame.Ask second = (FeedFrame.Ask) Objects.requireNonNull(instances.getFirst().lastSent);
+        instances.getFirst().receive(new FeedFrame.Answer(second.id(), checked));
         assertThat(answer).isCompletedWithValue(checked);
     }
 
@@ -129,7 +129,7 @@ class FeedServerTest {
 
         // until an earlier one has ended. Each answer that is sent makes room for the next request
         for (int id = 2; id <= 1_000; id++) {
-            server.answer(requests.remove(requests.size() - 1).returnAddress(), FeedResponse.Awaited.NOBODY);
+            server.answer(requests.removeLast().returnAddress(), FeedResponse.Awaited.NOBODY);
             second.receive(await(id));
             assertThat(requests).hasSize(80);
         }

@@ -108,7 +108,7 @@ class ApplicationFilterTest {
         feedProtocol.closed(now, 2);
 
         // until its token is withdrawn
-        write(StoredToken.in(truth.living().newest()).get(0).withdrawal());
+        write(StoredToken.in(truth.living().newest()).getFirst().withdrawal());
         assertThat(feedProtocol.checkTimes(now)).containsExactly(LINK);
     }
 
@@ -194,8 +194,8 @@ class ApplicationFilterTest {
                 new FeedFrame.Try(TRIAL, FeedFrame.Step.ALL, 1, List.of(), List.of(), Bytes.wrap(CommandCodec.encode(changes)),
                         trialOf("%orders.password").about()));
 
-        Bytes sent = Objects.requireNonNull(((FeedFrame.Try) frames().get(0)).changes());
-        String value = Objects.requireNonNull(((Transaction) CommandCodec.decode(sent.toArray())).changes().get(0).value());
+        Bytes sent = Objects.requireNonNull(((FeedFrame.Try) frames().getFirst()).changes());
+        String value = Objects.requireNonNull(((Transaction) CommandCodec.decode(sent.toArray())).changes().getFirst().value());
         SecretEncryption ofHolder = new SecretEncryption("b", new Keyring(null, List.of(ORDERS.text())), NameRules.DEFAULTS,
                 Map::of);
         assertThat(ofHolder.clear(new Property("%orders.password", value, 1, 1, 1, "", Instant.EPOCH, null)))
@@ -281,7 +281,7 @@ class ApplicationFilterTest {
     void aWithdrawalEndsTheLinkAtOnce() {
         followWithToken();
 
-        write(StoredToken.in(truth.living().newest()).get(0).withdrawal());
+        write(StoredToken.in(truth.living().newest()).getFirst().withdrawal());
         put("%orders.a");
 
         assertThat(frames()).isEmpty();
@@ -415,7 +415,7 @@ class ApplicationFilterTest {
     }
 
     private void put(String name) {
-        write(change(name).changes().get(0));
+        write(change(name).changes().getFirst());
     }
 
     private void write(Change change) {

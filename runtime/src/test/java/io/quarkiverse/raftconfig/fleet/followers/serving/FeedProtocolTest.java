@@ -94,7 +94,7 @@ class FeedProtocolTest {
     private @Nullable Leadership leadershipInOnlyFrame(long link) {
         List<FeedFrame> frames = frames(link);
         assertThat(frames).hasSize(1);
-        return ((FeedFrame.Alive) frames.get(0)).leadership();
+        return ((FeedFrame.Alive) frames.getFirst()).leadership();
     }
 
     @Test
@@ -128,7 +128,7 @@ class FeedProtocolTest {
     @Test
     void theRevisionOfAHolderIsThatOfItsLastReport() {
         // given a holder of orders, whose census has the revision of its last change
-        TokenScope orders = Company.SCOPES.get(0);
+        TokenScope orders = Company.SCOPES.getFirst();
         FeedProtocol source = new FeedProtocol(8,
                 new TestTokens(new SecretEncryption("", new Keyring(null, List.of()), NameRules.DEFAULTS, Map::of)));
         ConfigState state = new ConfigState();

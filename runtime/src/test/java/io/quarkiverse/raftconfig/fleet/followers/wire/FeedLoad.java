@@ -39,7 +39,7 @@ final class FeedLoad {
             }
             long millis = (System.nanoTime() - start) / 1_000_000;
             PeerTransportTest.soon().until(() -> source.accepted.size() == ends.size()
-                    && source.accepted.stream().allMatch(end -> end == source.accepted.get(0) || !end.frames.isEmpty()));
+                    && source.accepted.stream().allMatch(end -> end == source.accepted.getFirst() || !end.frames.isEmpty()));
             System.out.printf("%s: %d links in %d ms; each end takes %d bytes of heap and %d others%n", what, LINKS, millis,
                     (heapBytes() - heap) / LINKS / 2, (directBytes() - direct) / LINKS / 2);
         }

@@ -295,8 +295,8 @@ class FeedTransportTest {
 
             // then a follower gets in while they are still open
             assertThat(node(TLS).follow(source).events).isEmpty();
-            stalled.get(0).setSoTimeout(1);
-            assertThatThrownBy(() -> stalled.get(0).getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
+            stalled.getFirst().setSoTimeout(1);
+            assertThatThrownBy(() -> stalled.getFirst().getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
         } finally {
             for (Socket socket : stalled) {
                 socket.close();
@@ -361,7 +361,7 @@ class FeedTransportTest {
 
     private static FeedNode.End accepted(FeedNode source) {
         soon().until(() -> !source.accepted.isEmpty());
-        return source.accepted.get(0);
+        return source.accepted.getFirst();
     }
 
     private FeedNode node(PeerSecurity security) {

@@ -265,7 +265,7 @@ class FollowerTrustTest {
 
     private static FeedNode.End accepted(FeedNode source) {
         soon().until(() -> !source.accepted.isEmpty());
-        return source.accepted.get(0);
+        return source.accepted.getFirst();
     }
 
     private FeedNode withSecret(String id, String secret, @Nullable String previous) {

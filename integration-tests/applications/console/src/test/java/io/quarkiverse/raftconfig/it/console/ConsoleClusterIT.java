@@ -26,7 +26,7 @@ class ConsoleClusterIT {
     void thePageGoesOnWhenTheLeaderIsKilled() {
         // given a user at a node that does not lead, who sees which one does
         Replica leader = CONSOLE.nodes().leader();
-        Visitor alice = visitorAt(CONSOLE.nodes().followers().get(0));
+        Visitor alice = visitorAt(CONSOLE.nodes().followers().getFirst());
         alice.go("Cluster");
         assertThat(node(alice, leader.id())).containsText("Leader");
 
@@ -103,7 +103,7 @@ class ConsoleClusterIT {
 
     @Test
     void thePageConnectsAgainWhenItsOwnNodeComesBack() {
-        Replica own = CONSOLE.nodes().followers().get(0);
+        Replica own = CONSOLE.nodes().followers().getFirst();
         Visitor alice = visitorAt(own);
         alice.select("shop.banner");
         own.kill();
@@ -118,7 +118,7 @@ class ConsoleClusterIT {
     void aChangeIsSavedOnceAlthoughTheNodeHangs() {
         // given a user at a node that hangs when she saves
         CONSOLE.nodes().put("alice", "patience.needed", "no");
-        Replica own = CONSOLE.nodes().followers().get(0);
+        Replica own = CONSOLE.nodes().followers().getFirst();
         Visitor alice = visitorAt(own);
         alice.select("patience.needed");
         alice.value().fill("yes");
@@ -163,7 +163,7 @@ class ConsoleClusterIT {
     @Test
     void aMistypedSettingOfAnotherMemberIsShown() {
         // given a member that has restarted with a mistyped setting
-        Replica member = CONSOLE.nodes().others().get(0);
+        Replica member = CONSOLE.nodes().others().getFirst();
         CONSOLE.nodes().deploy(member, "quarkus.raft-config.names.aproval", "limits.*");
         try {
             // when a user at another member follows the warning

@@ -114,7 +114,7 @@ class ConsoleEffectsIT {
         nodes.put("bob", "warehouse.zone", "Asia/Tokyo");
         String revision = nodes.request(nodes.any(), "GET", "properties/warehouse.zone", null).json().path("revision").asText();
         nodes.put("bob", "warehouse.zone", "Asia/Seoul");
-        Replica member = nodes.others().get(0);
+        Replica member = nodes.others().getFirst();
         nodes.deploy(member, STARTUP_VALUES, revision);
         try {
             // then the console of another member says so

@@ -191,7 +191,7 @@ class ConsoleNightIT {
         alice.value().fill("Unchecked");
         alice.sees("hides the shared value of shop.banner (Winter sale)");
         Locator question = alice.page().getByRole(AriaRole.ALERTDIALOG);
-        instances.get(0).pause();
+        instances.getFirst().pause();
         try {
             // when she saves and cancels the question, then nothing is stored
             alice.button("Save").click();
@@ -206,7 +206,7 @@ class ConsoleNightIT {
             alice.button("Save unchecked").click();
             alice.sees("Saved as revision");
         } finally {
-            instances.get(0).resume();
+            instances.getFirst().resume();
         }
         alice.sees("orders uses Unchecked");
     }
@@ -274,7 +274,7 @@ class ConsoleNightIT {
     void theConsoleOfAFollowerShowsItsFailedBean() {
         STORE.put("bob", "%orders.warehouse.zone", "Europe/Hamburg");
 
-        Visitor alice = STORE.visitor("alice", instances.get(0)).open("#/properties/%orders.warehouse.zone");
+        Visitor alice = STORE.visitor("alice", instances.getFirst()).open("#/properties/%orders.warehouse.zone");
 
         assertThat(alice.find(".banner", "has rejected a value")).containsText("Warehouse");
         assertThat(alice.value()).hasValue("Europe/Hamburg");

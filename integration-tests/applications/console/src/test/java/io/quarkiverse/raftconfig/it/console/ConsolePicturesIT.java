@@ -34,7 +34,7 @@ class ConsolePicturesIT {
         for (ColorScheme scheme : new ColorScheme[] { ColorScheme.LIGHT, ColorScheme.DARK }) {
             var options = new Browser.NewContextOptions().setLocale("en-US").setViewportSize(1200, 820).setColorScheme(scheme)
                     .setDeviceScaleFactor(1.5);
-            Visitor alice = CONSOLE.visitor("alice", nodes.followers().get(0), options);
+            Visitor alice = CONSOLE.visitor("alice", nodes.followers().getFirst(), options);
             alice.select("shop.discount-percent");
             Locator search = alice.page().getByLabel("Search properties");
 

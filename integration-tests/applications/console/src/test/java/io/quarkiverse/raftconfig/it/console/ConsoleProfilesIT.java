@@ -73,7 +73,7 @@ class ConsoleProfilesIT {
         assertThat(applied(alice)).hasText("shop uses Sale stored here");
 
         // when one of them gets another value from its environment, then the page says which one
-        Replica other = nodes.others().get(0);
+        Replica other = nodes.others().getFirst();
         nodes.deploy(other, "SHOP_BANNER", "Only here");
         try {
             assertThat(applied(alice)).containsText(other.id() + " uses Only here from an environment variable");

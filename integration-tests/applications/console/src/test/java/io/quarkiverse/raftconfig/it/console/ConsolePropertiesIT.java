@@ -129,7 +129,7 @@ class ConsolePropertiesIT {
 
         // when she types more before the response arrives
         alice.value().fill("third");
-        saves.get(0).resume();
+        saves.getFirst().resume();
         alice.sees("Saved as revision");
 
         // then it is still there, and can be saved too

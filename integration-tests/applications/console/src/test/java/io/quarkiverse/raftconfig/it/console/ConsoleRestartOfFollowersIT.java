@@ -52,7 +52,7 @@ class ConsoleRestartOfFollowersIT {
         List<Replica> started = Supervisor.runUntil(alice.dialogButton("Close"), billing);
 
         // then the dialog names the one instance that has tried it, and the property, and nothing is undone
-        Replica first = started.get(0);
+        Replica first = started.getFirst();
         Assertions.assertThat(started).containsOnly(first);
         assertThat(alice.dialog()).containsText("a start has failed. Nothing was undone.");
         assertThat(alice.dialog()).containsText(first.id() + " did not start");

@@ -73,7 +73,7 @@ class ConsoleRestartOfMembersIT {
         Path directory = Path.of(System.getProperty("console.directory")).resolveSibling("single");
         try (Cluster cluster = Cluster.of(Path.of(System.getProperty("console.app")), directory, Nodes.JVM, 1)) {
             // given a single member that keeps an old value
-            Replica member = cluster.replicas().get(0);
+            Replica member = cluster.replicas().getFirst();
             Supervisor.announce(member);
             cluster.start();
             member.get("/receipt");

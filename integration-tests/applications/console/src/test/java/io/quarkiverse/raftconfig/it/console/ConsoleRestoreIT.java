@@ -35,7 +35,7 @@ class ConsoleRestoreIT {
                 Path.of(System.getProperty("console.directory"), "restored"), Nodes.JVM, 1)) {
             // given a backup, and a user who sees later changes
             cluster.start();
-            Replica node = cluster.replicas().get(0);
+            Replica node = cluster.replicas().getFirst();
             put(node, "shop.banner", "From the backup");
             byte[] backup = send(node, "GET", "backup", new byte[0]);
             put(node, "shop.banner", "Lost");

@@ -54,7 +54,7 @@ final class Nodes implements AutoCloseable {
     }
 
     Replica any() {
-        return cluster.alive().get(0);
+        return cluster.alive().getFirst();
     }
 
     Replica leader() {

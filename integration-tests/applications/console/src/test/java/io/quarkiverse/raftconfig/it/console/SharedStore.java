@@ -81,7 +81,7 @@ final class SharedStore implements BeforeAllCallback, AfterEachCallback, AfterAl
     }
 
     private Replica member() {
-        return Objects.requireNonNull(cluster).replicas().get(0);
+        return Objects.requireNonNull(cluster).replicas().getFirst();
     }
 
     /** Where followers connect. */

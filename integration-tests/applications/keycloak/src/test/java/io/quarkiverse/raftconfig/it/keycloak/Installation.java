@@ -29,7 +29,7 @@ final class Installation implements AutoCloseable {
     private static final Path DIRECTORY = Path.of("target/installation").toAbsolutePath();
 
     private final List<Integer> ports = Ports.free(7);
-    private final String shop = "https://localhost:" + ports.get(0);
+    private final String shop = "https://localhost:" + ports.getFirst();
     private final Keycloak keycloak;
     private final List<Process> processes = new ArrayList<>();
     private final Cluster cluster;
@@ -72,7 +72,7 @@ final class Installation implements AutoCloseable {
     private void startNginx(String nginx) throws IOException {
         assertThat(run("openssl req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=localhost "
                 + "-addext subjectAltName=DNS:localhost -keyout shop.key -out shop.crt")).isNotNull();
-        String site = here(KeycloakPage.block("nginx", "nginx")).replace("listen 443", "listen 127.0.0.1:" + ports.get(0))
+        String site = here(KeycloakPage.block("nginx", "nginx")).replace("listen 443", "listen 127.0.0.1:" + ports.getFirst())
                 .replace("/etc/nginx/", DIRECTORY + "/");
         for (int i = 0; i < 3; i++) {
             site = site.replace("10.0.0.1" + (i + 1) + ":8080", "127.0.0.1:" + ports.get(1 + i));

@@ -174,7 +174,7 @@ class KeycloakIT {
         // when clients without a valid token claim to have another address, one at nginx and one at a replica
         String claim = "curl -sS -o claimed -H 'X-Forwarded-For: 203.0.113.7' -H 'Authorization: Bearer none' ";
         installation.run(claim + "https://shop.example.com/raft-config/v1/status");
-        Replica replica = installation.cluster().replicas().get(0);
+        Replica replica = installation.cluster().replicas().getFirst();
         installation.run(claim + "--interface 127.0.0.2 " + replica.uri() + "/raft-config/v1/members");
 
         // then the log has their own

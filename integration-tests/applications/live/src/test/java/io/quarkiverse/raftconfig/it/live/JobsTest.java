@@ -110,9 +110,9 @@ class JobsTest {
     void constantChangesNeitherSkipNorRepeatARunOfACronJob(int seconds) {
         jobs.successes.clear();
         List<String> crons = List.of("*/" + seconds + " * * * * ?", "0/" + seconds + " * * * * ?");
-        change("tick", crons.get(0));
+        change("tick", crons.getFirst());
         soon().until(() -> !successesOf("tick").isEmpty());
-        Instant first = successesOf("tick").get(0);
+        Instant first = successesOf("tick").getFirst();
 
         AtomicInteger changes = new AtomicInteger();
         soon().pollInterval(Duration.ofMillis(5)).until(() -> {
@@ -121,7 +121,7 @@ class JobsTest {
         });
 
         List<Instant> ticks = successesOf("tick");
-        Instant last = ticks.get(ticks.size() - 1);
+        Instant last = ticks.getLast();
         List<Instant> expected = successesOf("control").stream()
                 .filter(it -> it.getEpochSecond() % seconds == 0 && it.isAfter(first) && it.isBefore(last)).toList();
         // An earlier run may end after a later one.

@@ -220,7 +220,7 @@ class SecuredApiTest {
                     String type = call.startsWith("PATCH") ? "application/merge-patch+json"
                             : body.startsWith("{") ? "application/json" : "text/plain";
                     Answer answer = API.send(SELLER, query, body, "Content-Type", type, "If-Match", "*");
-                    boolean allowed = body.equals(bodies.get(0)) && !call.contains("replace");
+                    boolean allowed = body.equals(bodies.getFirst()) && !call.contains("replace");
                     assertThat(answer.status()).as(query + " " + body).isIn(allowed ? List.of(200, 201) : List.of(403));
                 }
             }

@@ -23,7 +23,7 @@ record ConfigRefresh(ContextRefresher refresher, Environment environment, @Value
         requests.setReadTimeout(5000);
         try {
             var response = RestClient.builder().requestFactory(requests).build()
-                    .head().uri(replicas.get(0) + "/orders/default/orders.").retrieve().toBodilessEntity();
+                    .head().uri(replicas.getFirst() + "/orders/default/orders.").retrieve().toBodilessEntity();
             String newest = response.getHeaders().getFirst("Raft-Config-Revision");
             if (!newest.equals(environment.getProperty("config.client.version"))) refresher.refresh();
         } catch (RestClientException e) {

@@ -200,7 +200,7 @@ class RealStartsIT {
         if (restarted != null) {
             compareEffects(batch, restarted);
         } else if (batch.size() == 1) {
-            untrue.add("fails, but is accepted: " + batch.get(0));
+            untrue.add("fails, but is accepted: " + batch.getFirst());
         } else {
             boolean first = works(batch.subList(0, batch.size() / 2));
             if (works(batch.subList(batch.size() / 2, batch.size())) && first) {

@@ -94,7 +94,7 @@ public final class Demo {
         }
         Map<String, String> settings = Map.of(SETTING + "application", "orders",
                 SETTING + "follow", String.join(",", addresses),
-                SETTING + "peer.secret", cluster.replicas().get(0).setting(SETTING + "peer.secret"),
+                SETTING + "peer.secret", cluster.replicas().getFirst().setting(SETTING + "peer.secret"),
                 SETTING + "startup.timeout", Cluster.START_TIMEOUT.toSeconds() + "s");
         List<Replica> instances = Stream.of("orders-1", "orders-2")
                 .map(id -> new Replica(id, Ports.free(), directory.resolve(id), app, JVM, settings)).toList();
@@ -199,7 +199,7 @@ public final class Demo {
 
     private void change() {
         title("2  A change reaches all of them, without a restart");
-        print("two cups cost %s", quote(cluster.replicas().get(0)));
+        print("two cups cost %s", quote(cluster.replicas().getFirst()));
         print("PUT %s = 20", DISCOUNT);
         put(DISCOUNT, "", "20", 201);
         showPrices(20);
@@ -235,7 +235,7 @@ public final class Demo {
     }
 
     private void showCustomers(String share, int expectedStatus) {
-        String before = checkouts(orders.get(0));
+        String before = checkouts(orders.getFirst());
         print("PUT %s = %s", FLAG, share);
         put(FLAG, "", share, expectedStatus);
         for (Replica instance : orders) {
@@ -287,7 +287,7 @@ public final class Demo {
     }
 
     private Reply send(String name, String query, String value) {
-        return cluster.replicas().get(0).ask(PATIENCE, "PUT", "/raft-config/v1/properties/" + name.replace("%", "%25") + query,
+        return cluster.replicas().getFirst().ask(PATIENCE, "PUT", "/raft-config/v1/properties/" + name.replace("%", "%25") + query,
                 value);
     }
 
@@ -320,7 +320,7 @@ public final class Demo {
         print("See and change the configuration in a browser: %s/raft-config/", a);
         print("curl -X PUT -H 'Content-Type: text/plain' -d 30 %s/raft-config/v1/properties/%s", a, DISCOUNT);
         print("curl '%s/shop/quote?item=teapot&quantity=2'", b);
-        print("curl %s/orders", orders.get(0).uri());
+        print("curl %s/orders", orders.getFirst().uri());
         print("curl -i %s/raft-config/v1/properties/%s", b, DISCOUNT);
         print("curl -X DELETE %s/raft-config/v1/properties/%s", c, DISCOUNT);
         print("curl %s/raft-config/v1/status", a);

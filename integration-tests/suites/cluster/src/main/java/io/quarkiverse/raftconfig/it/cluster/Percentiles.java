@@ -24,7 +24,7 @@ public final class Percentiles {
     }
 
     public Duration max() {
-        return sorted.get(sorted.size() - 1);
+        return sorted.getLast();
     }
 
     /** In milliseconds with as many digits as mean something. */

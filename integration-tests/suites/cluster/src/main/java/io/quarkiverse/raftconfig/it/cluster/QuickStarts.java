@@ -72,7 +72,7 @@ final class QuickStarts {
             cluster.start();
             // Whether the requests succeed does not matter: they load classes.
             cluster.replicas().forEach(it -> it.put("shop.banner", "Hello", "Authorization", login));
-            Replica first = cluster.replicas().get(0);
+            Replica first = cluster.replicas().getFirst();
             for (String path : List.of("status", "members", "properties", "applications", "revisions")) {
                 first.ask(Cluster.START_TIMEOUT, "GET", "/raft-config/v1/" + path, null, "Authorization", login);
             }

@@ -187,7 +187,7 @@ class HoldersTest {
             @Override
             public CompletionStage<FeedResponse.Checked> evaluate(CheckRequest checkRequest, long timeoutMillis) {
                 return CompletableFuture
-                        .completedFuture(new FeedResponse.Checked("1".equals(checkRequest.changes().get(0).value()) ? List.of()
+                        .completedFuture(new FeedResponse.Checked("1".equals(checkRequest.changes().getFirst().value()) ? List.of()
                                 : List.of(ReasonCode.UNSPECIFIED.of("is wrong").at("billing.limit"))));
             }
         });

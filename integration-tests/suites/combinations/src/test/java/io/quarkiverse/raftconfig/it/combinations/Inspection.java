@@ -208,7 +208,7 @@ record Inspection(Installation installation, Name name) {
         List<Expected> changes = later.stream()
                 .map(it -> new Expected(it.value(), it.earliest(), it.latest().plus(RESTORED_WITHIN)))
                 .toList();
-        Instant last = changes.isEmpty() ? restored.now() : changes.get(changes.size() - 1).latest();
+        Instant last = changes.isEmpty() ? restored.now() : changes.getLast().latest();
         restored.passUntil(last.plus(RESTORED_WITHIN));
         timeline.assertIs(value, changes);
         assertThat(restored.json(restored.leader(), Exchange.get("plans")).get("plans")).as("restored plans").isEmpty();

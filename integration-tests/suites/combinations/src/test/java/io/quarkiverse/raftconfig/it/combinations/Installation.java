@@ -345,7 +345,7 @@ final class Installation {
 
     /** A member that does not lead. */
     WiredNode member() {
-        return node(others().get(0).value());
+        return node(others().getFirst().value());
     }
 
     private List<NodeId> others() {

@@ -78,7 +78,7 @@ class ReleasedSecretTest {
         assertThat(node.config().getValue("shop.password", String.class)).isEqualTo("the lasting one");
         assertThat(node.config().getValue("shop.banner", String.class)).isEqualTo("Hello");
         assertThat(empty.get(node.store().planned(""))).isEmpty();
-        assertThat(empty.get(node.store().history("shop.password"))).extracting(it -> it.changes().get(0).after())
+        assertThat(empty.get(node.store().history("shop.password"))).extracting(it -> it.changes().getFirst().after())
                 .extracting(Property::value).containsExactly("the lasting one", "the temporary one", "the lasting one");
 
         Installation restored = empty.emptyOne();

@@ -224,7 +224,7 @@ class StoredWebhooksTest {
         restored.json(restored.leader(), put("%orders.after", 1));
         restored.time().passMillis(500);
         assertThat(ofRestored.summaries(orders)).containsExactly("properties.changed [\"after\"]");
-        assertThat(ofRestored.events(orders).get(0).id()).doesNotContain(member.client().clusterId());
+        assertThat(ofRestored.events(orders).getFirst().id()).doesNotContain(member.client().clusterId());
     }
 
     private List<String> ids() {

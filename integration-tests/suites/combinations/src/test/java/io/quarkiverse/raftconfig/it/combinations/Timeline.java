@@ -40,7 +40,7 @@ final class Timeline {
                     id -> new ArrayList<>());
             Runnable read = () -> {
                 String value = node.config().getValue(name, String.class);
-                if (seen.isEmpty() || !seen.get(seen.size() - 1).value().equals(value)) {
+                if (seen.isEmpty() || !seen.getLast().value().equals(value)) {
                     seen.add(new Seen(value, installation.now()));
                 }
             };
@@ -66,7 +66,7 @@ final class Timeline {
     /** Each application reads {@code value} now, whatever it has tried meanwhile. */
     void assertEndsWith(String value) {
         assertOthersAreUnchanged();
-        byNode.forEach((node, seen) -> assertThat(seen.get(seen.size() - 1).value())
+        byNode.forEach((node, seen) -> assertThat(seen.getLast().value())
                 .as("what the application on %s reads", node).isEqualTo(value));
     }
 

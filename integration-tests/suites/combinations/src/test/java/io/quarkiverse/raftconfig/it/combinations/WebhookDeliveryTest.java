@@ -174,7 +174,7 @@ class WebhookDeliveryTest {
         assertThat(endpoints.attempts(orders)).filteredOn(it -> !it.isAccepted()).hasSize(attempts);
         JsonNode report = endpoints.events(orders).get(1).data();
         assertThat(List.of(report.get("fromRevision").asLong(), report.get("toRevision").asLong())).containsOnly(revision);
-        assertThat(report.at("/rejected/id").asText()).isEqualTo(endpoints.attempts(orders).get(0).event().id());
+        assertThat(report.at("/rejected/id").asText()).isEqualTo(endpoints.attempts(orders).getFirst().event().id());
         assertThat(report.at("/rejected/result").toString()).contains(outcome);
         assertThat(listed(orders).get("state").asText()).isEqualTo("active");
     }
@@ -355,10 +355,10 @@ class WebhookDeliveryTest {
 
         // then
         assertThat(endpoints.summaries(orders)).containsExactly("events.missed", "properties.changed [\"later\"]");
-        assertThat(endpoints.events(orders).get(0).data().get("fromRevision").asLong()).isEqualTo(2);
+        assertThat(endpoints.events(orders).getFirst().data().get("fromRevision").asLong()).isEqualTo(2);
         assertThat(endpoints.attempts(orders).stream().map(Attempt::event)
                 .filter(it -> it.type() == WebhookEvent.EventType.EVENTS_MISSED))
-                .hasSizeGreaterThan(1).containsOnly(endpoints.events(orders).get(0));
+                .hasSizeGreaterThan(1).containsOnly(endpoints.events(orders).getFirst());
     }
 
     @Test
@@ -387,7 +387,7 @@ class WebhookDeliveryTest {
         assertThat(all.events(webhooks.get(0))).extracting(WebhookEvent::revision).startsWith(both, proposal - 1, proposal)
                 .last().matches(it -> it >= last);
         assertThat(all.events(webhooks.get(0)).get(3).data().get("fromRevision").asLong()).isEqualTo(proposal + 1);
-        assertThat(all.events(webhooks.get(0)).get(0).data().path("mayBeIncomplete").asBoolean()).isTrue();
+        assertThat(all.events(webhooks.get(0)).getFirst().data().path("mayBeIncomplete").asBoolean()).isTrue();
         assertThat(all.events(webhooks.get(1)).toString()).contains("%billing.shop.limit");
     }
 

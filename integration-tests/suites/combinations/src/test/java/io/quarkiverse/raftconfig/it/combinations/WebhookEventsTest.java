@@ -112,7 +112,7 @@ class WebhookEventsTest {
                         + it.data().at("/proposal/outcome").asText()).strip())
                 .containsExactly("proposal.waiting ann", "properties.changed ben approved", "proposal.waiting ann",
                         "proposal.ended ben rejected", "proposal.waiting ann", "proposal.ended ann withdrawn");
-        assertThat(endpoints.events(orders).get(0).data().get("url").asText()).endsWith("#/applications/orders/proposals");
+        assertThat(endpoints.events(orders).getFirst().data().get("url").asText()).endsWith("#/applications/orders/proposals");
         assertThat(endpoints.events(orders).toString()).doesNotContain("canary");
     }
 
@@ -151,7 +151,7 @@ class WebhookEventsTest {
         // then
         assertThat(endpoints.summaries(orders)).containsExactly("plan.dropped [\"shop.limit\"]",
                 "properties.changed [\"shop.fee\"]");
-        assertThat(endpoints.events(orders).get(0).data().get("comment").asText()).isEqualTo("Sale");
+        assertThat(endpoints.events(orders).getFirst().data().get("comment").asText()).isEqualTo("Sale");
         assertThat(endpoints.events(orders)).extracting(it -> it.data().get("cause").toString())
                 .containsExactly("{\"kind\":\"plan-drop\"}", "{\"kind\":\"plan-begin\"}");
     }
@@ -233,7 +233,7 @@ class WebhookEventsTest {
                 new StartInputs(1, List.of("%orders.db.url"), List.of("db.name")));
 
         assertThat(endpoints.summaries(orders)).containsExactly("start.failed [\"db.url\"]");
-        assertThat(endpoints.events(orders).get(0).data().get("missing").toString()).isEqualTo("[\"db.name\"]");
+        assertThat(endpoints.events(orders).getFirst().data().get("missing").toString()).isEqualTo("[\"db.name\"]");
     }
 
     @Test
@@ -255,7 +255,7 @@ class WebhookEventsTest {
 
         // then the leader tells the application, and no other one
         assertThat(endpoints.summaries(orders)).containsExactly("trial.failed [\"shop.limit\"]");
-        assertThat(endpoints.events(orders).get(0).data().toString())
+        assertThat(endpoints.events(orders).getFirst().data().toString())
                 .contains("\"by\":\"ann\",\"result\":\"stopping\"", "\"reason\":\"the member that coordinates")
                 .doesNotContain("4711");
         assertThat(endpoints.events(billing)).isEmpty();

@@ -107,7 +107,7 @@ public final class Fuzzer {
 
     /** What Jazzer calls. */
     public static final class JazzerEntry {
-        private static final Target TARGET = chosen().get(0);
+        private static final Target TARGET = chosen().getFirst();
 
         private JazzerEntry() {
         }

@@ -150,7 +150,7 @@ final class States {
                 byte[] command = CommandCodec.encode(write.stamped(STAMP));
                 seeds.addAll(List.of(command, OutcomeCodec.encode(new ConfigState().apply(1, command))));
             }
-            seeds.add(CommandCodec.encode(Backup.of(states("a", 1).get(2), "c", "n", 0).parts(text).get(0)));
+            seeds.add(CommandCodec.encode(Backup.of(states("a", 1).get(2), "c", "n", 0).parts(text).getFirst()));
             return seeds;
         }
     }

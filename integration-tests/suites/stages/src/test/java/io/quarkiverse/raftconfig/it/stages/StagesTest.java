@@ -22,7 +22,7 @@ class StagesTest {
 
     @Test
     void eachTagThatVerifyLeavesOutHasAPartThatRunsIt() throws IOException {
-        String tags = find("<excludedGroups>(.+)<", ROOT.resolve("pom.xml")).get(0);
+        String tags = find("<excludedGroups>(.+)<", ROOT.resolve("pom.xml")).getFirst();
 
         assertThat(functions("(?:    .*\n)*?.*\\b(?:tagged|listed)\\b")).containsExactlyInAnyOrder(tags.split(","));
     }
@@ -49,7 +49,7 @@ class StagesTest {
     }
 
     private static List<String> partsOfStages() throws IOException {
-        String stages = find("stages='([^']+)'", ROOT.resolve(".ci/run")).get(0);
+        String stages = find("stages='([^']+)'", ROOT.resolve(".ci/run")).getFirst();
         return find(" ([a-z0-9-]+)", stages);
     }
 

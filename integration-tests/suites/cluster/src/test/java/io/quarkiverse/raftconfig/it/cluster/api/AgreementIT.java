@@ -47,7 +47,7 @@ class AgreementIT {
     @Test
     void everyLiveInjectionReadsTheSame(Cluster cluster) {
         // when a banner is written
-        long revision = write(cluster.replicas().get(0), "shop.banner", "Sale");
+        long revision = write(cluster.replicas().getFirst(), "shop.banner", "Sale");
 
         // then Supplier, Provider and Instance read it on every replica
         for (Replica reader : cluster.replicas()) {
@@ -124,7 +124,7 @@ class AgreementIT {
         // given a write with a key, of a property that is new, however often the cluster has seen this test
         String key = UUID.randomUUID().toString();
         String name = "shop.once-" + key;
-        Replica first = cluster.replicas().get(0);
+        Replica first = cluster.replicas().getFirst();
         long revision = at(first).contentType(ContentType.TEXT).header("Idempotency-Key", key).body("1").put(property(name))
                 .then().extract().jsonPath().getLong("revision");
 

@@ -52,7 +52,7 @@ class WebhookProxyIT {
     private final WebhookReceiver plain = receiver(null);
     @AutoClose
     private final Cluster store = StoreMembers.of(directory.resolve("store"), 1);
-    private final Replica member = store.replicas().get(0);
+    private final Replica member = store.replicas().getFirst();
     @AutoClose
     private final CompanyProxy proxy = new CompanyProxy(directory.resolve("proxy"),
             Map.of("chat.test", chat.port(), "wrong-name.test", chat.port(), "partner.test", partner.port()),

@@ -89,7 +89,7 @@ class WebhooksIT {
             }
             assertThat(firstBodies.values()).extracting(it -> JsonPath.from(it).getLong("data.revision")).isEqualTo(revisions);
             assertThat(firstBodies.values()).noneMatch(it -> it.contains("billing") || it.contains("canary"));
-            Received last = events.get(events.size() - 1);
+            Received last = events.getLast();
             assertThat(receiver.signatureError(last.body() + " ", last.headers())).contains("No matching signature");
             System.out.printf("%d events, %d repeated, %d kills%n", revisions.size(), events.size() - revisions.size(), KILLS);
 
@@ -133,8 +133,8 @@ class WebhooksIT {
             // when a host is not listed, or no longer is, then it is not called
             assertThat(shell.run("raft-config webhook add http://127.0.0.1:1/canary --app orders").failure(1))
                     .contains("can add http://127.0.0.1:1 to quarkus.raft-config.webhooks.hosts").doesNotContain("canary");
-            store.replicas().get(0).stop();
-            store.replicas().get(0).unset("quarkus.raft-config.webhooks.hosts");
+            store.replicas().getFirst().stop();
+            store.replicas().getFirst().unset("quarkus.raft-config.webhooks.hosts");
             int before = receiver.requests("/chat").size();
             store.start();
             assertThat(shell.run("raft-config webhook test " + id).failure(1)).contains("webhooks.hosts");
@@ -148,7 +148,7 @@ class WebhooksIT {
         try (Cluster store = start(1)) {
             // given
             String id = add(receiver.origin() + "/events").path("id").asText();
-            Replica member = store.replicas().get(0);
+            Replica member = store.replicas().getFirst();
 
             // when the store gets a new key, encrypts its secrets with it, and loses the old one
             member.stop();
@@ -192,7 +192,7 @@ class WebhooksIT {
     /** Returns its revision. It is repeated until a leader has made it. */
     private static long put(Cluster store, String application, int number) {
         return soon().pollDelay(Duration.ZERO).ignoreExceptions()
-                .until(() -> store.alive().get(0).ask(Cluster.START_TIMEOUT, "PUT",
+                .until(() -> store.alive().getFirst().ask(Cluster.START_TIMEOUT, "PUT",
                         "/raft-config/v1/properties/counter?application=" + application, "canary" + number, AS_ADMIN[0],
                         AS_ADMIN[1],
                         "Idempotency-Key", application + number), Reply::isSuccess)

@@ -83,7 +83,7 @@ class BlockedWorkersIT {
 
         // A temporary value ends.
         shell.runChecked("raft-config set orders.enabled false --for 1s").success();
-        soon().untilAsserted(() -> assertThat(status(cluster.replicas().get(0)).path("revision").asLong())
+        soon().untilAsserted(() -> assertThat(status(cluster.replicas().getFirst()).path("revision").asLong())
                 .isEqualTo(revision + 3));
         soon().untilAsserted(() -> assertOrdersEnabled(true));
 
@@ -99,7 +99,7 @@ class BlockedWorkersIT {
         // Once the database answers, the observers get what they have missed, and what follows.
         load.shutdownNow();
         others.forEach(it -> it.ask(Duration.ofMinutes(1), "POST", "/database", null));
-        shell.runChecked("raft-config set shop.discount-percent 10 --for 1s --store " + others.get(0).uri()).success();
+        shell.runChecked("raft-config set shop.discount-percent 10 --for 1s --store " + others.getFirst().uri()).success();
         for (Replica replica : others) {
             soon().untilAsserted(() -> assertThat(replica.get("/changes").body())
                     .isEqualTo("orders.enabled ".repeat(4) + "shop.discount-percent shop.discount-percent"));

@@ -32,7 +32,7 @@ class FlagsIT {
 
     private final Path directory = ThreeReplicas.directory(FlagsIT.class);
     private final Cluster cluster = Cluster.of(ThreeReplicas.app(), directory, LongLimits.JVM, 1);
-    private final Replica shop = cluster.replicas().get(0);
+    private final Replica shop = cluster.replicas().getFirst();
     private final Followers followers = new Followers(cluster, directory, LongLimits.JVM);
     private final List<Replica> orders = List.of(followers.make("orders-1"), followers.make("orders-2"));
 
@@ -112,7 +112,7 @@ class FlagsIT {
         awaitAll("password-reset", "true");
         awaitAll("new-api-token", "PARSE_ERROR");
         awaitAll("broken", "PARSE_ERROR");
-        assertThat(orders.get(0).log()).content().containsOnlyOnce("RAFTCFG05375: flags.new-api-token").doesNotContain("120%");
+        assertThat(orders.getFirst().log()).content().containsOnlyOnce("RAFTCFG05375: flags.new-api-token").doesNotContain("120%");
         assertThat(shop.get("/raft-config/v1/properties/flags.new-api-token").body()).contains("new-api-token")
                 .doesNotContain("120%");
     }

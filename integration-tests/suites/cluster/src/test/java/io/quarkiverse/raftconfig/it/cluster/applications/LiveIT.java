@@ -53,7 +53,7 @@ class LiveIT {
     private final Cluster cluster = Cluster.of(app, directory(LiveIT.class), LongLimits.JVM_WITH_EXPIRING_LIMITS, 3);
     private final Followers followers = new Followers(cluster, directory(LiveIT.class), LongLimits.JVM_WITH_EXPIRING_LIMITS);
     private final List<Replica> all = new ArrayList<>(cluster.replicas());
-    private final Replica writer = all.get(0);
+    private final Replica writer = all.getFirst();
     private final String key = Cluster.secret();
 
     @BeforeAll
@@ -185,7 +185,7 @@ class LiveIT {
 
         try (Cluster other = Cluster.of(app, directory, LongLimits.JVM, 1)) {
             // when it is restored into a running application
-            Replica restored = other.replicas().get(0);
+            Replica restored = other.replicas().getFirst();
             encryptsTheSign(restored);
             other.start();
             awaitProbe(restored, "bean", "Hello");

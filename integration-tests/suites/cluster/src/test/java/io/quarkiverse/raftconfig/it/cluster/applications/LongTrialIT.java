@@ -49,7 +49,7 @@ class LongTrialIT {
         orders.start();
         orders.awaitReady(Cluster.START_TIMEOUT);
         var _ = customers.scheduleWithFixedDelay(() -> orders.get("/orders"), 0, 500, TimeUnit.MILLISECONDS);
-        Replica coordinator = store.replicas().get(0);
+        Replica coordinator = store.replicas().getFirst();
         int port = Ports.free();
         Shell shell = new Shell(home);
         Map.of("RAFT_CONFIG_STORE", "http://127.0.0.1:" + port, "RAFT_CONFIG_USER", "admin", "RAFT_CONFIG_PASSWORD", "of-admin")
@@ -102,7 +102,7 @@ class LongTrialIT {
                 Path.of(ThreeReplicas.required("cluster.orders")), LongLimits.JVM,
                 Map.of("quarkus.raft-config.follow", StoreMembers.followed(store).split(",", 2)[1],
                         "quarkus.raft-config.application", "orders", "quarkus.raft-config.peer.secret",
-                        members.get(0).setting("quarkus.raft-config.peer.secret")));
+                        members.getFirst().setting("quarkus.raft-config.peer.secret")));
         instance.set("quarkus.raft-config.data-dir", "");
         return instance;
     }

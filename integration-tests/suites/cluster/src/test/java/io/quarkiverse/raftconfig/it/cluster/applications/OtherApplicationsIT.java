@@ -66,7 +66,7 @@ class OtherApplicationsIT {
     @BeforeEach
     void removeAll(Cluster cluster) throws IOException {
         Map<String, @Nullable String> none = new HashMap<>();
-        cluster.replicas().get(0).get("/raft-config/v1/properties?limit=1000").json().path("properties")
+        cluster.replicas().getFirst().get("/raft-config/v1/properties?limit=1000").json().path("properties")
                 .forEach(it -> none.put(it.path("name").textValue(), null));
         write(cluster, none);
     }
@@ -150,7 +150,7 @@ class OtherApplicationsIT {
     void springBootGetsTheCurrentValuesThoughTheFirstReplicaIsCutOffOrFrozen(Cluster cluster, Network network)
             throws IOException {
         // given a first replica that is cut off, and has an old value
-        Replica first = cluster.replicas().get(0);
+        Replica first = cluster.replicas().getFirst();
         write(cluster, Map.of("orders.texts.state", "old"));
         network.isolate(first, cluster.allBut(first));
         writeThroughSecond(cluster, "current");
@@ -300,7 +300,7 @@ class OtherApplicationsIT {
         awaitLine(log, "first");
 
         // when this replica is killed, then it gets the next change
-        cluster.replicas().get(0).kill();
+        cluster.replicas().getFirst().kill();
         Api.write(cluster.awaitLeader(Cluster.START_TIMEOUT), "%orders.state", "second");
         JsonNode read = awaitLine(log, "second");
         assertThat(read.path("fees.\"a.b\"").textValue()).isEqualTo("\"$$ü\"\n");
@@ -363,7 +363,7 @@ class OtherApplicationsIT {
     }
 
     private static void write(Cluster cluster, Map<String, ? extends @Nullable String> values) throws IOException {
-        Reply reply = cluster.replicas().get(0).ask(SOON, "PATCH", "/raft-config/v1/properties",
+        Reply reply = cluster.replicas().getFirst().ask(SOON, "PATCH", "/raft-config/v1/properties",
                 JSON.writeValueAsString(values),
                 "Content-Type", "application/merge-patch+json");
         assertThat(reply.status()).as(reply.body()).isEqualTo(200);

@@ -55,7 +55,7 @@ class SharedStoreIT {
     @BeforeAll
     static void start() throws IOException {
         store = new SharedStore(ThreeReplicas.directory(SharedStoreIT.class));
-        operator = store.operators.get(0);
+        operator = store.operators.getFirst();
         store.start();
     }
 
@@ -293,7 +293,7 @@ class SharedStoreIT {
         byte[] backup = Api.at(operator.member()).get(API + "backup").then().statusCode(200).extract().asByteArray();
 
         try (Cluster other = Cluster.of(ThreeReplicas.app(), directory, LongLimits.JVM, 1)) {
-            Replica restored = other.replicas().get(0);
+            Replica restored = other.replicas().getFirst();
             restored.set(SharedStore.SETTING + "followers.settings", "true");
             other.start();
             Api.at(restored).contentType(ContentType.BINARY).body(backup).post(API + "restore").then().statusCode(200);

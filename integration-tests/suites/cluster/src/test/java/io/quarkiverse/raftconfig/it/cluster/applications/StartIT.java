@@ -44,7 +44,7 @@ class StartIT {
             cluster.start();
             follower.start();
             follower.awaitReady(Cluster.START_TIMEOUT);
-            cluster.replicas().get(0).put("shop.banner", "Changed");
+            cluster.replicas().getFirst().put("shop.banner", "Changed");
             await().atMost(Cluster.START_TIMEOUT)
                     .until(() -> follower.get("/raft-config/v1/properties/shop.banner").body().contains("Changed"));
 

@@ -41,7 +41,7 @@ class TrialComparisonIT {
     @AutoClose
     private final Cluster cluster = Cluster.of(Path.of(ThreeReplicas.required("cluster.live")),
             ThreeReplicas.directory(TrialComparisonIT.class), LongLimits.JVM, 1);
-    private final Replica service = cluster.replicas().get(0);
+    private final Replica service = cluster.replicas().getFirst();
 
     @Test
     void refusalsDelaysARareRouteAndAJobFailTheirTrials() {

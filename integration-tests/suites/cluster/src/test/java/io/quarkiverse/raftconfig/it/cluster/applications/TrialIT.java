@@ -81,7 +81,7 @@ class TrialIT {
     }
 
     private Replica coordinator() {
-        return shop.replicas().get(0);
+        return shop.replicas().getFirst();
     }
 
     @Test

@@ -34,7 +34,7 @@ class WithoutMapDbIT {
             follower.start();
             follower.awaitReady(Cluster.START_TIMEOUT);
 
-            cluster.replicas().get(0).put("flags.sale", "true");
+            cluster.replicas().getFirst().put("flags.sale", "true");
 
             await().atMost(Cluster.START_TIMEOUT).until(() -> follower.get("/flags/sale").body().equals("true"));
         }
@@ -43,7 +43,7 @@ class WithoutMapDbIT {
     @Test
     void asAMemberItSaysWhatIsMissing() {
         try (Cluster cluster = Cluster.of(APP, directory, LongLimits.JVM, 1)) {
-            Replica member = cluster.replicas().get(0);
+            Replica member = cluster.replicas().getFirst();
 
             member.start();
 

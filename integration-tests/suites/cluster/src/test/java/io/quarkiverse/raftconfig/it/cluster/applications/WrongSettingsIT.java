@@ -47,7 +47,7 @@ class WrongSettingsIT {
         try (Cluster cluster = Cluster.of(ThreeReplicas.app(), directory, LongLimits.JVM_WITH_EXPIRING_LIMITS, 1);
                 Followers followers = new Followers(cluster, directory, LongLimits.JVM_WITH_EXPIRING_LIMITS)) {
             // given a store, and an instance that checks the values
-            Replica store = cluster.replicas().get(0);
+            Replica store = cluster.replicas().getFirst();
             store.set(SETTING + "followers.settings", "true");
             cluster.start();
             Operator operator = new Operator(store);

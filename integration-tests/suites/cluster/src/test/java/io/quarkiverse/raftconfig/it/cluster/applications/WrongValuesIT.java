@@ -61,7 +61,7 @@ class WrongValuesIT {
     static void start() throws IOException {
         Path directory = ThreeReplicas.directory(WrongValuesIT.class);
         cluster = Cluster.of(ThreeReplicas.app(), directory, LongLimits.JVM_WITH_EXPIRING_LIMITS, 1);
-        store = cluster.replicas().get(0);
+        store = cluster.replicas().getFirst();
         store.set(SETTING + "application", "store");
         store.set(SETTING + "secrets.key", KEY);
         store.set(SETTING + "checks.unchecked", "reject");

@@ -39,7 +39,7 @@ class BadRestartsIT {
     private static final Path DIRECTORY = ThreeReplicas.directory(BadRestartsIT.class);
 
     private final Cluster store = StoreMembers.of(DIRECTORY.resolve("store"), 1);
-    private final Replica member = store.replicas().get(0);
+    private final Replica member = store.replicas().getFirst();
     private final List<Replica> orders = List.of(follower("orders-1"), follower("orders-2"));
     private final Replica job = follower("job");
     private final Shell shell = new Shell(DIRECTORY);

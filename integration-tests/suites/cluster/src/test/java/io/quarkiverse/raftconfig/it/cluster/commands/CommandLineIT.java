@@ -219,7 +219,7 @@ class CommandLineIT {
         String apply = "apply --app words --yes --accept unchecked,unused ";
 
         // when the command is rejected, then the wording of the store changes neither its exit code nor its options
-        try (RewordingProxy proxy = new RewordingProxy(PRODUCTION.replicas().get(0).uri())) {
+        try (RewordingProxy proxy = new RewordingProxy(PRODUCTION.replicas().getFirst().uri())) {
             assertRejected(proxy, "set c 1 --app words", 1, "--accept=unchecked");
             assertRejected(proxy, "set key 1 --app words --accept unchecked", 1, "--secret", "--stdin", "--and-file");
             assertRejected(proxy, "set c 1 --app words --accept unchecked,unjudged", 1, "--accept=unjudged", "--trial");
@@ -277,7 +277,7 @@ class CommandLineIT {
             soon().untilAsserted(() -> assertThat(output).content().contains("first"));
 
             // when that member is killed, and a value is written and rolled back
-            STAGING.replicas().get(0).kill();
+            STAGING.replicas().getFirst().kill();
             SHELL.run("raft-config set n second --app audit --accept unchecked").success();
             assertThat(SHELL.run("echo y | raft-config rollback --app audit --accept unchecked " + first).success())
                     .contains("~ n: \"second\" -> \"first\"");
@@ -307,7 +307,7 @@ class CommandLineIT {
 
             // then the status of the other member has the line of the page for each of the two
             String line = block("troubleshooting.md", "A member ignores a setting", 0).strip();
-            String status = "raft-config status --store " + store.replicas().get(0).uri();
+            String status = "raft-config status --store " + store.replicas().getFirst().uri();
             soon().untilAsserted(() -> assertThat(SHELL.run(status).success().lines())
                     .filteredOn(it -> it.contains("unknown setting"))
                     .containsExactly(line.replace("member c", "member b"), line));

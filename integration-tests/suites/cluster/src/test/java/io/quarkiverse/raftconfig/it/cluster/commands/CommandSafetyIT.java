@@ -65,11 +65,11 @@ class CommandSafetyIT {
     @BeforeAll
     static void start() {
         Cluster.delete(DIRECTORY.resolve("orders"));
-        Replica staging = STAGING.replicas().get(0);
+        Replica staging = STAGING.replicas().getFirst();
         staging.set("quarkus.raft-config.rights.applications.own", "team-{application}");
         staging.set("quarkus.security.users.embedded.users.olga", "of-olga");
         staging.set("quarkus.security.users.embedded.roles.olga", "team-mail");
-        PRODUCTION.replicas().get(0).set("quarkus.raft-config.store-name", "Frankfurt");
+        PRODUCTION.replicas().getFirst().set("quarkus.raft-config.store-name", "Frankfurt");
         PRODUCTION.replicas().forEach(Replica::start);
         STAGING.start();
         PRODUCTION.start();
@@ -270,7 +270,7 @@ class CommandSafetyIT {
     @Test
     void saysWhenATokenStopsWorking() {
         try (Cluster other = StoreMembers.of(DIRECTORY.resolve("other"), 1)) {
-            other.replicas().get(0).set("quarkus.raft-config.peer.secret", Cluster.secret());
+            other.replicas().getFirst().set("quarkus.raft-config.peer.secret", Cluster.secret());
             other.start();
             shell.set("RAFT_CONFIG_OTHER_URL", StoreMembers.urls(other.replicas()));
 
@@ -321,7 +321,7 @@ class CommandSafetyIT {
     void worksThroughNginxOrNamesIt() throws IOException {
         // given the page's proxy with a prefix, one that decodes the path, and one for http_proxy
         int port = Ports.free();
-        String store = STAGING.replicas().get(0).uri().getAuthority();
+        String store = STAGING.replicas().getFirst().uri().getAuthority();
         String temporary = Stream.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
                 .map(it -> it + "_temp_path " + it + ";\n").collect(Collectors.joining());
         Files.writeString(home.resolve("nginx.conf"),

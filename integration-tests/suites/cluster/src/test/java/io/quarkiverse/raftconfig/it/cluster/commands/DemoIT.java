@@ -47,7 +47,7 @@ class DemoIT {
                 "All replicas stopped.");
 
         // and has the lines that the README shows for its first command
-        Tutorial.Step first = Tutorial.read("README.md").steps().get(0);
+        Tutorial.Step first = Tutorial.read("README.md").steps().getFirst();
         assertThat(first.commands()).isEqualTo("./demo\n");
         assertThat(run.transcript.lines().map(String::strip)).containsSubsequence(
                 Objects.requireNonNull(first.output()).lines().filter(it -> !it.equals("…")).map(String::strip).toList());

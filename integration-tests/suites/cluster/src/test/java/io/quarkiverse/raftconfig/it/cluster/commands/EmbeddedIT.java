@@ -37,7 +37,7 @@ class EmbeddedIT {
     static void changeFromTheReleasedArtifact() throws IOException {
         Files.createDirectories(HOME);
         CLUSTER.start();
-        assertThat(CLUSTER.replicas().get(0).put("invoice.prefix", "OLD-").isSuccess()).isTrue();
+        assertThat(CLUSTER.replicas().getFirst().put("invoice.prefix", "OLD-").isSuccess()).isTrue();
         for (Replica replica : CLUSTER.replicas()) {
             replica.stop();
             replica.useApp(EMBEDDED);
@@ -135,7 +135,7 @@ class EmbeddedIT {
         assertThat(run("import application.properties --yes --await")).contains("\"0\" -> \"5\"", "Keep these in the file");
 
         assertThat(run("list")).containsPattern("\nshop.discount-percent +5 ").doesNotContain("%");
-        assertThat(CLUSTER.replicas().get(0).get("/price").body()).isEqualTo("190 EUR");
+        assertThat(CLUSTER.replicas().getFirst().get("/price").body()).isEqualTo("190 EUR");
         run("export exported.properties");
         assertThat(run("apply exported.properties --dry-run --drift overwrite")).contains("no changes");
         run("set shop.discount-percent 6");
@@ -222,7 +222,7 @@ class EmbeddedIT {
     @Test
     void aRestartedReplicaStartsWithCurrentValuesOrElseWithItsLastOnes() {
         // given a value that changes while a replica is down
-        Replica restarted = CLUSTER.replicas().get(0);
+        Replica restarted = CLUSTER.replicas().getFirst();
         restarted.kill();
         run("set invoice.prefix NEW-");
 

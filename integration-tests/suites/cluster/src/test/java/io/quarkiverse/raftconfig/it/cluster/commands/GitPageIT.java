@@ -41,8 +41,8 @@ class GitPageIT {
             it -> Cluster.of(ThreeReplicas.app(), ThreeReplicas.directory(GitPageIT.class).resolve(it), LongLimits.JVM,
                     it.equals("staging") ? 3 : 1))
             .toList();
-    private static final Replica STAGING = CLUSTERS.get(0).replicas().get(0);
-    private static final Replica PRODUCTION = CLUSTERS.get(1).replicas().get(0);
+    private static final Replica STAGING = CLUSTERS.get(0).replicas().getFirst();
+    private static final Replica PRODUCTION = CLUSTERS.get(1).replicas().getFirst();
     private static final int HISTORY = 10;
     private static final String APPLY = "raft-config apply %1$s/%2$s.properties --store %1$s --prefix %2$s. --yes";
 
@@ -53,7 +53,7 @@ class GitPageIT {
         this.repository = Files.createDirectory(root.resolve(root.getFileName()));
         shell = new Shell(repository);
         Map.of("GIT_CONFIG_NOSYSTEM", "1", "GIT_AUTHOR_NAME", "Ann", "GIT_COMMITTER_NAME", "Ann", "EMAIL", "ann@example.com",
-                "RAFT_CONFIG_STAGING_URL", StoreMembers.urls(CLUSTERS.get(0).replicas()),
+                "RAFT_CONFIG_STAGING_URL", StoreMembers.urls(CLUSTERS.getFirst().replicas()),
                 "RAFT_CONFIG_PRODUCTION_URL", PRODUCTION.uri().toString()).forEach(shell::set);
     }
 

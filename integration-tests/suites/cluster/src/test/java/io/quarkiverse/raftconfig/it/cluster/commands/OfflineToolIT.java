@@ -37,7 +37,7 @@ class OfflineToolIT {
     @Test
     void oneReplicaOfThreeBecomesAClusterOfItsOwn(Cluster cluster) throws Exception {
         // given three replicas with a value, all of them killed, of which two are lost
-        Replica survivor = cluster.replicas().get(0);
+        Replica survivor = cluster.replicas().getFirst();
         Replica leader = cluster.awaitLeader(PATIENCE);
         // A follower is killed first, so that the write commits only after the survivor has stored it.
         cluster.allBut(survivor).stream().filter(it -> it != leader).findFirst().orElseThrow().kill();

@@ -37,7 +37,7 @@ class RestartFollowersIT {
     private static final String SETTING = "quarkus.raft-config.";
     private static final Path DIRECTORY = ThreeReplicas.directory(RestartFollowersIT.class);
     private static final Cluster STORE = StoreMembers.of(DIRECTORY, 1);
-    private static final Replica MEMBER = STORE.replicas().get(0);
+    private static final Replica MEMBER = STORE.replicas().getFirst();
     private static final List<Replica> SHOPS = List.of(follower("shop-1", ThreeReplicas.app()),
             follower("shop-2", ThreeReplicas.app()));
     private static final Replica ORDERS = follower("orders", Path.of(ThreeReplicas.required("cluster.orders")));

@@ -62,7 +62,7 @@ final class TicketShop implements AutoCloseable {
                 export QUARKUS_RAFT_CONFIG_ADMIN_PASSWORD=of-admin RAFT_CONFIG_USER=admin RAFT_CONFIG_PASSWORD=of-admin
                 """.formatted(members, address(1), Cluster.secret(), Cluster.secret())).success();
         NewProject.write(directory.resolve("src/main/resources/application.properties"), "");
-        useDependencies(Tutorial.read("README.md").excerpts().get(0));
+        useDependencies(Tutorial.read("README.md").excerpts().getFirst());
     }
 
     void useDependencies(String dependencies) throws IOException {

@@ -248,7 +248,7 @@ class TutorialsIT {
             // when the service leaves, then it has the same values without the dependency
             follow(leave, "Export the values", terminal);
             List<String> excerpts = Tutorial.read(leave, "Build the service without the store").excerpts();
-            shop.useDependencies(excerpts.get(0));
+            shop.useDependencies(excerpts.getFirst());
             shop.build("v3");
             assertThat(directory.resolve("v3/lib/main")).isDirectoryNotContaining("glob:**raft*");
             terminal.run("export STORED_TIX_API_KEY=k-1").success();
@@ -323,7 +323,7 @@ class TutorialsIT {
 
         // given stored values that the service has not read yet, and a deployment that has its former password
         freight.write(FreightService.PROVIDER);
-        freight.build(Tutorial.read("README.md").excerpts().get(0).replace("quarkus-raft-config-embedded", artifact));
+        freight.build(Tutorial.read("README.md").excerpts().getFirst().replace("quarkus-raft-config-embedded", artifact));
         freight.start(deployment + " QUARKUS_DATASOURCE_PASSWORD=locked");
         String set = """
                 raft-config set tax.percent 7 --and freight.surcharge=3 --and freight.ports=Bergen,Turku \\

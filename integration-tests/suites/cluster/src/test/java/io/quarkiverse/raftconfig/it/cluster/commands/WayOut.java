@@ -57,7 +57,7 @@ enum WayOut {
 
         // given a service that has started with the stored value
         freight.write(propertiesWithStore);
-        freight.build(Tutorial.read("README.md").excerpts().get(0));
+        freight.build(Tutorial.read("README.md").excerpts().getFirst());
         freight.start(deployment);
         soon().until(() -> terminal.run("raft-config set " + stored + " --accept unknown"), it -> it.exitCode() == 0);
         terminal.interrupt();

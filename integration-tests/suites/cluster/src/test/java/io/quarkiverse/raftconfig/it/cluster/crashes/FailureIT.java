@@ -66,7 +66,7 @@ class FailureIT {
         at(leader).contentType(ContentType.TEXT).body("Sale").queryParam("until", "10s").put(property("shop.banner")).then()
                 .statusCode(200);
 
-        Replica other = cluster.allBut(leader).get(0);
+        Replica other = cluster.allBut(leader).getFirst();
         await().atMost(SOON).until(() -> injectedBanner(other).equals("Sale"));
 
         // when the leader is killed before that, and nobody writes
@@ -121,7 +121,7 @@ class FailureIT {
     @Test
     void aReplicaAloneServesItsLastKnownStateAndSaysThatItIsNotReady(Cluster cluster) {
         // given a value on which all agreed before all stopped
-        long revision = write(cluster.replicas().get(0), "shop.banner", "last known");
+        long revision = write(cluster.replicas().getFirst(), "shop.banner", "last known");
         cluster.replicas().forEach(replica -> readLocal(replica, "shop.banner", revision));
         cluster.replicas().forEach(Replica::stop);
 
@@ -214,7 +214,7 @@ class FailureIT {
         // when that leader dies, and the client, not having heard, repeats the write through another replica
         leader.kill();
         cluster.awaitLeader(SOON);
-        Replica other = cluster.alive().get(0);
+        Replica other = cluster.alive().getFirst();
 
         // then it is answered as the first time, and nothing has moved
         await().atMost(SOON).untilAsserted(() -> at(other).contentType(ContentType.TEXT).header("Idempotency-Key", key)
@@ -232,7 +232,7 @@ class FailureIT {
     @Test
     void aStoppedReplicaEndsInOrder(Cluster cluster) throws IOException {
         // when a follower has to stop
-        Replica follower = cluster.allBut(cluster.awaitLeader(SOON)).get(0);
+        Replica follower = cluster.allBut(cluster.awaitLeader(SOON)).getFirst();
         int linesBefore = Files.readAllLines(follower.log()).size();
         follower.stop();
 

@@ -103,7 +103,7 @@ public final class Clients implements AutoCloseable {
         await("the operations of a round").atMost(SOON).until(() -> over.inProgress.get() == 0);
         for (String name : over.names) {
             // What was acknowledged and is lost would be missed here.
-            await("a read of " + name).atMost(SOON).until(() -> reader.read(over, replicas.get(0), name));
+            await("a read of " + name).atMost(SOON).until(() -> reader.read(over, replicas.getFirst(), name));
             replicas.forEach(replica -> reader.read(over, replica, name));
         }
         Throwable failed = failure.get();

@@ -101,7 +101,7 @@ class FaultsIT {
                 Set<String> leaders = watchLeaders(cluster, WATCH);
 
                 // then the others go on with a leader that they can hear
-                write(others.get(0), "shop." + what, "while it lasts");
+                write(others.getFirst(), "shop." + what, "while it lasts");
                 network.heal();
                 cluster.awaitLeader(SOON);
 
@@ -121,7 +121,7 @@ class FaultsIT {
             // given a leader that stands still, and a newer value that the others agreed on meanwhile
             write(cluster.awaitLeader(SOON), "shop.pause", "old");
             Replica leader = cluster.awaitLeader(SOON);
-            Replica other = cluster.allBut(leader).get(0);
+            Replica other = cluster.allBut(leader).getFirst();
             leader.pause();
             try {
                 write(other, "shop.pause", "new");
@@ -173,7 +173,7 @@ class FaultsIT {
                 // given a follower that is 300 ms and a thin line away
                 network.heal();
                 Replica leader = awaitConfirmedLeader(cluster);
-                Replica slow = cluster.allBut(leader).get(0);
+                Replica slow = cluster.allBut(leader).getFirst();
                 network.slow(slow, cluster.allBut(slow), Duration.ofMillis(300), 64 << 10);
 
                 // when the leader gets one write after the other

@@ -184,7 +184,7 @@ final class PlansPromise implements Promise, AutoCloseable {
         for (Planned plan : planned) {
             List<Reply> histories = plan.names.stream()
                     .map(it -> replica.ask(PATIENCE, "GET", API + "properties/" + it + "/history", null)).toList();
-            List<String> first = types(histories.get(0));
+            List<String> first = types(histories.getFirst());
             // A leader whose clock is ahead then finds that the end has passed, and drops the plan.
             boolean isDropped = wereAllDown && plan.at > 0 && plan.until > 0
                     && first.equals(plan.types.subList(2, plan.types.size()));

@@ -22,7 +22,7 @@ record KubernetesFollowers(Kubernetes kubernetes, KubernetesShop shop, String na
         List<String> output = shop.kubectl("exec", "shop-0", "--", "java", "-cp",
                 "/deployments/lib/main/*:/deployments/lib/boot/*", "io.quarkiverse.raftconfig.tool.RaftConfigTool", "token")
                 .lines().filter(it -> !it.contains(" ")).toList();
-        shop.kubectl("create", "secret", "generic", "shop-follow-token", "--from-literal=token=" + output.get(0));
+        shop.kubectl("create", "secret", "generic", "shop-follow-token", "--from-literal=token=" + output.getFirst());
     }
 
     /** Without pods. The directory {@code /data} is a volume that outlasts them. */

@@ -102,7 +102,7 @@ class KubernetesHelmPageIT {
 
         // The service was built with the address of the sample, and the lines of the notes after it.
         List<String> lines = code.get(4).lines().map(String::strip).toList();
-        assertThat(lines).isEqualTo(StorePage.blocks("Connect a service on Kubernetes").get(0).lines().toList());
+        assertThat(lines).isEqualTo(StorePage.blocks("Connect a service on Kubernetes").getFirst().lines().toList());
         String ofSample = Files.readAllLines(StorePage.ROOT.resolve("examples/orders").resolve(SETTINGS)).stream()
                 .filter(it -> it.contains(".follow=")).findFirst().orElseThrow();
         assertThat(Files.readString(SERVICES.resolveSibling(SETTINGS))
@@ -120,7 +120,7 @@ class KubernetesHelmPageIT {
         String leaked = store.asAdmin("raft-config token list --app orders").strip().replaceFirst("(?s).*\n(\\w+) .*", "$1");
         String first = store.shell(TOKEN);
 
-        store.asAdmin(blocks.get(0));
+        store.asAdmin(blocks.getFirst());
         assertThat(store.shell(TOKEN)).isNotEqualTo(first);
         assertThat(store.asAdmin(blocks.get(2).replace("3fa9c1d2e07b55aa", leaked))).contains("is withdrawn");
 

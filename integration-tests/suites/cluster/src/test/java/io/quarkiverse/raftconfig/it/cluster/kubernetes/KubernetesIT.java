@@ -385,7 +385,7 @@ class KubernetesIT {
         StatefulSet set = Manifests.one(StatefulSet.class, "shop");
         set.getSpec().setVolumeClaimTemplates(List.of());
         PodSpec pod = set.getSpec().getTemplate().getSpec();
-        pod.getContainers().get(0).setVolumeMounts(List.of());
+        pod.getContainers().getFirst().setVolumeMounts(List.of());
         pod.setNodeSelector(Map.of("pool", namespace));
         pod.setTolerations(List.of(new TolerationBuilder().withOperator("Exists").build()));
         deployed.kubectl("create", "-f", kubernetes.file("set.json", new ObjectMapper().writeValueAsString(set)).toString());

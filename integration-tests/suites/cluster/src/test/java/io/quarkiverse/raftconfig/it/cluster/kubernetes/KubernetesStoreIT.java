@@ -64,7 +64,7 @@ class KubernetesStoreIT {
 
                 // when the store is updated, then the service has noticed nothing but its new address
                 store.edit("newTag: \"1\"", "newTag: \"2\"");
-                store.shell(StorePage.blocks("Update the store").get(0));
+                store.shell(StorePage.blocks("Update the store").getFirst());
                 assertThat(store.shell("kubectl -n config get pod raft-config-0 -o jsonpath={.spec.containers[0].image}"))
                         .endsWith(":2");
                 System.out.println("orders: " + orders.answers());
@@ -175,7 +175,7 @@ class KubernetesStoreIT {
         try (ServiceReads orders = store.reads("warehouse", "orders");
                 ServiceReads billing = store.reads("warehouse", "billing")) {
             // when each gets a token of its own
-            String move = StorePage.blocks("Replace a token").get(0).replace("shop", "warehouse");
+            String move = StorePage.blocks("Replace a token").getFirst().replace("shop", "warehouse");
             String old = idOfNewestToken(store.asAdmin(move));
             store.asAdmin(move.replace("orders", "billing"));
             awaitSharedToken(0);
@@ -189,8 +189,8 @@ class KubernetesStoreIT {
                     .contains("is withdrawn");
 
             // when the shared token is turned off
-            store.shell(StorePage.blocks("Move from the shared token").get(0).replace("shop", "warehouse"));
-            store.shell(StorePage.blocks("Update the store").get(0));
+            store.shell(StorePage.blocks("Move from the shared token").getFirst().replace("shop", "warehouse"));
+            store.shell(StorePage.blocks("Update the store").getFirst());
 
             // then both still get changes, and no request has failed
             store.asAdmin(

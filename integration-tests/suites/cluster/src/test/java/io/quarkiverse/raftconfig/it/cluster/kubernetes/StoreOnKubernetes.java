@@ -43,7 +43,7 @@ final class StoreOnKubernetes implements AutoCloseable {
     }
 
     void deployWithKustomize() {
-        shell(StorePage.blocks("Deploy the store").get(0));
+        shell(StorePage.blocks("Deploy the store").getFirst());
     }
 
     /** Deploys a service with its generated manifest, into the namespace {@code shop}. */

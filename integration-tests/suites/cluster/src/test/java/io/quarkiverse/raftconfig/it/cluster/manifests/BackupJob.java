@@ -27,7 +27,7 @@ final class BackupJob {
      */
     static Run run(String url, Path directory, Map<String, String> variables) throws IOException {
         Container job = Manifests.one(CronJob.class, "shop-backup").getSpec().getJobTemplate().getSpec().getTemplate().getSpec()
-                .getContainers().get(0);
+                .getContainers().getFirst();
         assertThat(job.getEnv()).extracting(it -> it.getName())
                 .containsAll(variables.keySet().stream().filter(it -> it.startsWith("BACKUP_")).toList())
                 .contains("BACKUP_URL", "BACKUP_DIRECTORY");

@@ -66,7 +66,7 @@ class BackupJobIT {
         // then it is a file with just these bytes
         assertThat(run.exitCode()).as(run.output()).isZero();
         assertThat(files()).singleElement().asString().matches("shop-\\d{8}-\\d{6}\\.backup");
-        Path file = backups.resolve(files().get(0));
+        Path file = backups.resolve(files().getFirst());
         assertThat(Files.readString(file, ISO_8859_1)).isEqualTo(BACKUP);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
     }

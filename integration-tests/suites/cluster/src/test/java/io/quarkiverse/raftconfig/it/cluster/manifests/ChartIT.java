@@ -292,7 +292,7 @@ class ChartIT {
     private static JsonNode one(List<JsonNode> rendered, String kind) {
         List<JsonNode> found = rendered.stream().filter(it -> it.path("kind").asText().equals(kind)).toList();
         assertThat(found).as(kind).hasSize(1);
-        return found.get(0);
+        return found.getFirst();
     }
 
     private static String name(JsonNode resource) {
@@ -300,7 +300,7 @@ class ChartIT {
     }
 
     private static String block(String heading) {
-        return StorePage.blocks(heading).get(0);
+        return StorePage.blocks(heading).getFirst();
     }
 
     private List<JsonNode> render(String values) throws IOException {

@@ -69,8 +69,8 @@ class DeploymentIT {
             // when a value changes that they keep in a field, then the members count them until they have restarted
             Api.write(shop.get(0), "orders.title", "My orders");
             awaitOldTitles(shop, 2);
-            orders.get(0).stop();
-            orders.get(0).start();
+            orders.getFirst().stop();
+            orders.getFirst().start();
             awaitAll(shop, "Your orders, 10 % off");
             awaitOldTitles(shop, 1);
             assertThat(orders).extracting(it -> it.get("/orders/title").body()).containsExactly("My orders", "Orders");
@@ -117,7 +117,7 @@ class DeploymentIT {
     /** As Kubernetes does: new pods have new names, and none has a volume. */
     private void scale(int count, Map<String, String> environment, List<String> jvmOptions) {
         while (orders.size() > count) {
-            orders.remove(orders.size() - 1).stop();
+            orders.removeLast().stop();
         }
         while (orders.size() < count) {
             String name = "orders-" + started++;

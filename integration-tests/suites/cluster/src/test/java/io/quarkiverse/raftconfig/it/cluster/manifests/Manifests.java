@@ -69,12 +69,12 @@ public final class Manifests {
     }
 
     static JsonNode kustomization() throws IOException {
-        return documents("kustomization.yaml").get(0);
+        return documents("kustomization.yaml").getFirst();
     }
 
     /** What the component in {@code directory} merges into a manifest. */
     static JsonNode patch(String directory) throws IOException {
-        return YAML.readTree(documents(directory + "/kustomization.yaml").get(0).at("/patches/0/patch").asText());
+        return YAML.readTree(documents(directory + "/kustomization.yaml").getFirst().at("/patches/0/patch").asText());
     }
 
     /** The names of all manifests in the directory. */
@@ -98,7 +98,7 @@ public final class Manifests {
 
     /** The environment of a pod, without what is optional. */
     static Map<String, String> environment(StatefulSet set, String pod, String secret) {
-        return values(set.getSpec().getTemplate().getSpec().getContainers().get(0).getEnv(), pod, secret);
+        return values(set.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv(), pod, secret);
     }
 
     private static Map<String, String> values(List<EnvVar> variables, String pod, String secret) {

@@ -157,7 +157,7 @@ class ManifestsTest {
                 .findFirst().orElseThrow();
         assertThat(set.getSpec().getVolumeClaimTemplates()).extracting(claim -> claim.getMetadata().getName())
                 .containsExactly(mount.getName());
-        assertThat(set.getSpec().getVolumeClaimTemplates().get(0).getSpec().getAccessModes()).containsExactly("ReadWriteOnce");
+        assertThat(set.getSpec().getVolumeClaimTemplates().getFirst().getSpec().getAccessModes()).containsExactly("ReadWriteOnce");
 
         // and that volume outlives the pod, the scaling and the set
         assertThat(set.getSpec().getPersistentVolumeClaimRetentionPolicy().getWhenDeleted()).isEqualTo("Retain");
@@ -219,10 +219,10 @@ class ManifestsTest {
 
         // then there is one, which allows only the pods of the set
         assertThat(toPeerPort).hasSize(1);
-        assertThat(toPeerPort.get(0).getFrom()).hasSize(1);
-        assertThat(toPeerPort.get(0).getFrom().get(0).getPodSelector().getMatchLabels()).isEqualTo(SHOP);
-        assertThat(toPeerPort.get(0).getFrom().get(0).getNamespaceSelector()).isNull();
-        assertThat(toPeerPort.get(0).getFrom().get(0).getIpBlock()).isNull();
+        assertThat(toPeerPort.getFirst().getFrom()).hasSize(1);
+        assertThat(toPeerPort.getFirst().getFrom().getFirst().getPodSelector().getMatchLabels()).isEqualTo(SHOP);
+        assertThat(toPeerPort.getFirst().getFrom().getFirst().getNamespaceSelector()).isNull();
+        assertThat(toPeerPort.getFirst().getFrom().getFirst().getIpBlock()).isNull();
     }
 
     /** OVN-Kubernetes takes a rule with a named port for all ports or, in later versions, ignores the rule. */
@@ -290,7 +290,7 @@ class ManifestsTest {
     }
 
     private static Container shop() throws IOException {
-        return pod().getContainers().get(0);
+        return pod().getContainers().getFirst();
     }
 
     private static int port(String name) {

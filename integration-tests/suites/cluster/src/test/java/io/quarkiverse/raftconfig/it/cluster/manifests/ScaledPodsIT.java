@@ -75,12 +75,12 @@ class ScaledPodsIT {
     void oneReplicaGrowsByScalingAndByARelease() throws IOException {
         try (ShopPods pods = new ShopPods(directory, 3, Cluster.SMALL_JVM)) {
             // given a store of one
-            Replica first = ready(pods.with("QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS", "1").scale(0, 1)).get(0);
+            Replica first = ready(pods.with("QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS", "1").scale(0, 1)).getFirst();
             put(first, "Open");
 
             // when it is scaled to two, and a release with three voters adds a pod, then both get the value
-            Replica second = ready(pods.scale(1, 2)).get(0);
-            Replica third = ready(pods.with("QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS", "3").scale(2, 3)).get(0);
+            Replica second = ready(pods.scale(1, 2)).getFirst();
+            Replica third = ready(pods.with("QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS", "3").scale(2, 3)).getFirst();
             assertThat(List.of(second, third)).extracting(it -> it.get("/shop/config/banner").body()).containsOnly("Open");
 
             // when the release reaches the first pod, then all vote
@@ -97,8 +97,8 @@ class ScaledPodsIT {
         try (ShopPods pods = new ShopPods(directory, 2, Cluster.SMALL_JVM)) {
             // given a pod that was scaled away and removed, and a later value of a plain field
             pods.with("QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS", "1").with("quarkus.raft-config.remove-gone-after", "2s");
-            Replica first = ready(pods.scale(0, 1)).get(0);
-            Replica second = ready(pods.scale(1, 2)).get(0);
+            Replica first = ready(pods.scale(0, 1)).getFirst();
+            Replica second = ready(pods.scale(1, 2)).getFirst();
             second.stop();
             await().atMost(SOON).until(() -> !first.get("/raft-config/v1/members").body().contains("shop-1"));
             long revision = put(first, "Later");
@@ -118,7 +118,7 @@ class ScaledPodsIT {
             pods.with("QUARKUS_RAFT_CONFIG_DISCOVERY_REPLICAS", "2").with("KUBERNETES_SERVICE_HOST", "127.0.0.1");
 
             // when one pod starts, then it names the address and the setting while it waits
-            Replica first = pods.scale(0, 1).get(0);
+            Replica first = pods.scale(0, 1).getFirst();
             await().atMost(Cluster.START_TIMEOUT).untilAsserted(() -> assertThat(first.log()).content()
                     .contains("shop-1.shop-peers-green:", "quarkus.raft-config.discovery.service"));
 

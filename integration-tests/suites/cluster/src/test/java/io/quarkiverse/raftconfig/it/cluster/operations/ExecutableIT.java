@@ -58,7 +58,7 @@ class ExecutableIT {
 
     @Test
     void eachProcessHasItsOwnStorageId(Cluster cluster) {
-        List<String> ids = cluster.replicas().get(0).status().json().path("membership").findValuesAsText("storageId");
+        List<String> ids = cluster.replicas().getFirst().status().json().path("membership").findValuesAsText("storageId");
 
         assertThat(ids).hasSize(3).doesNotHaveDuplicates();
     }
@@ -96,7 +96,7 @@ class ExecutableIT {
 
     @Test
     void itImportsAFileInAnyCharsetFromAClientThatWaitsForContinue(Cluster cluster) throws Exception {
-        Replica replica = cluster.replicas().get(0);
+        Replica replica = cluster.replicas().getFirst();
         HttpRequest request = HttpRequest.newBuilder(replica.uri().resolve(API + "import")).timeout(PATIENCE)
                 .version(HttpClient.Version.HTTP_1_1).expectContinue(true)
                 .headers("Content-Type", "application/yaml;charset=windows-1250", "If-Match", "*")
@@ -110,18 +110,18 @@ class ExecutableIT {
 
     @Test
     void theConsoleKnowsTheSourceOfDeployedValues(Cluster cluster) {
-        Replica replica = cluster.replicas().get(0);
+        Replica replica = cluster.replicas().getFirst();
 
         List<String> sources = replica.get(API + "nodes/a/effective?prefix=seller.name").json().findValuesAsText("source");
 
         assertThat(sources).hasSize(1);
         at(replica).get("/raft-config/properties/member-uses.js").then().statusCode(200)
-                .body(containsString("'" + sources.get(0) + "'"));
+                .body(containsString("'" + sources.getFirst() + "'"));
     }
 
     @Test
     void aLogLevelFollows(Cluster cluster) {
-        Replica replica = cluster.replicas().get(0);
+        Replica replica = cluster.replicas().getFirst();
 
         write(replica, "quarkus.log.level", "DEBUG");
         try {
@@ -139,7 +139,7 @@ class ExecutableIT {
         try (Cluster jvm = Cluster.of(jar(), directory, Cluster.SMALL_JVM, 1);
                 Followers followers = new Followers(jvm, directory, Cluster.SMALL_JVM)) {
             jvm.start();
-            Replica member = jvm.replicas().get(0);
+            Replica member = jvm.replicas().getFirst();
             Replica follower = followers.make("follower");
             follower.unset(SECRET);
 
@@ -157,7 +157,7 @@ class ExecutableIT {
         try (Cluster jvms = Cluster.of(jar(), directory, Cluster.SMALL_JVM, 3)) {
             // given a JVM with a value, whose peers are lost
             jvms.start();
-            Replica survivor = jvms.replicas().get(0);
+            Replica survivor = jvms.replicas().getFirst();
             String data = survivor.dataDirectory().toString();
             write(survivor, "shop.banner", "what is left");
             tool(3, survivor, "verify", data);

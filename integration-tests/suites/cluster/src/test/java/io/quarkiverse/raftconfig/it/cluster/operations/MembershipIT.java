@@ -113,12 +113,12 @@ class MembershipIT {
             // when each gives its place to a new one, in one request; clients learn of it afterwards
             for (String id : List.of("d", "e", "f")) {
                 Replica newcomer = fleet.newcomer(id);
-                Replica leaving = members.remove(0);
+                Replica leaving = members.removeFirst();
                 String what = leaving + ", which " + (leaving.id().equals(Api.leader(leaving)) ? "leads" : "follows");
                 writes.awaitMore(100);
                 writes.report(newcomer + " starts");
                 members.add(newcomer);
-                fleet.change(members.get(0), members);
+                fleet.change(members.getFirst(), members);
                 newcomer.awaitReady(Fleet.TIMEOUT);
                 writes.goThrough(members);
                 writes.awaitMore(100);
@@ -139,7 +139,7 @@ class MembershipIT {
             members.forEach(it -> it.awaitReady(Fleet.TIMEOUT));
             members.forEach(writes::assertNothingLostAt);
             members.forEach(it -> Fleet.awaitVoters(it, members));
-            Api.write(members.get(0), "shop.banner", "without the old three");
+            Api.write(members.getFirst(), "shop.banner", "without the old three");
         }
     }
 

@@ -29,7 +29,7 @@ class MoveToCertificatesIT {
     @Test
     void loseNoWriteAndUseTlsAllTheTime(Cluster cluster) {
         var certificates = new Certificates(ThreeReplicas.directory(Certificates.class));
-        String secret = cluster.replicas().get(0).setting(SECRET);
+        String secret = cluster.replicas().getFirst().setting(SECRET);
         RollingRestart.of(cluster, List.of(replica -> {
             certificates.issue(replica.id());
             CertifiedReplicas.use(replica, certificates);

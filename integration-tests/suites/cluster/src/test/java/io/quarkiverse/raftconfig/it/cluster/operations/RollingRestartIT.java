@@ -18,7 +18,7 @@ class RollingRestartIT {
     /** The secret can be changed by that, too: one that is cut off would not become ready, or cause elections. */
     @Test
     void causesOneElectionAtMostForEachReplicaAndLosesNoWriteWhileTheSecretIsChanged(Cluster cluster) {
-        String previous = cluster.replicas().get(0).setting(SECRET);
+        String previous = cluster.replicas().getFirst().setting(SECRET);
         String next = Cluster.secret();
         RollingRestart.of(cluster, List.of(replica -> {
             replica.set(SECRET, next);

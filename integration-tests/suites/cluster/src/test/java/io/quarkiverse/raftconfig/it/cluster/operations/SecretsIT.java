@@ -54,7 +54,7 @@ class SecretsIT {
         }, "writer of secrets");
         client.start();
         await().atMost(ONE_MINUTE).until(() -> written.get() > 20);
-        String firstKey = key(cluster.replicas().get(0));
+        String firstKey = key(cluster.replicas().getFirst());
 
         // when all replicas get another key, one by one, and what is stored is encrypted with it, and the old one is taken away
         for (Replica replica : cluster.replicas()) {
@@ -62,11 +62,11 @@ class SecretsIT {
         }
         await().atMost(ONE_MINUTE).untilAsserted(() -> assertThat(cluster.replicas()).allSatisfy(
                 it -> assertThat(it.status().json().path("secrets").path("problem").isNull()).isTrue()));
-        Api.at(cluster.replicas().get(0)).contentType("application/json").body("{}").post("/raft-config/v1/secrets/encrypt")
+        Api.at(cluster.replicas().getFirst()).contentType("application/json").body("{}").post("/raft-config/v1/secrets/encrypt")
                 .then()
                 .statusCode(200);
         // One shows what a second round of restarts would.
-        restart(cluster.replicas().get(0), NEW, "");
+        restart(cluster.replicas().getFirst(), NEW, "");
         ended.set(true);
         client.join();
 

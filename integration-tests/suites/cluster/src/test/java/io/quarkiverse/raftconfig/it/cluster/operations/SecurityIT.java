@@ -36,7 +36,7 @@ class SecurityIT {
     @Test
     void aStrangerIsRejectedByTls(Cluster cluster, Certificates certificates) {
         // given the port of a replica, and an authority that has certified no replica
-        int port = Integer.parseInt(cluster.replicas().get(0).setting("quarkus.raft-config.peer.port"));
+        int port = Integer.parseInt(cluster.replicas().getFirst().setting("quarkus.raft-config.peer.port"));
         var others = new Certificates(certificates.file("others"));
         others.issue("b");
 

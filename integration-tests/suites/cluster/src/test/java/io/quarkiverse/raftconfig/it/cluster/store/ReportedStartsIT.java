@@ -43,7 +43,7 @@ class ReportedStartsIT {
     @Test
     void failedStartsAreReportedUntilTheOfferedRollbackLetsOneSucceed() {
         // given a running instance, and a user who may read only its own properties
-        Replica member = store.replicas().get(0);
+        Replica member = store.replicas().getFirst();
         member.set("quarkus.security.users.embedded.roles.ben", "orders");
         member.set("quarkus.raft-config.rights.prefixes.\"%orders.\".read", "orders");
         store.start();
@@ -150,6 +150,6 @@ class ReportedStartsIT {
 
     private Reply ask(String user, String method, String path, @Nullable String body) {
         String credentials = Base64.getEncoder().encodeToString((user + ":of-" + user).getBytes(StandardCharsets.UTF_8));
-        return store.replicas().get(0).ask(Cluster.START_TIMEOUT, method, path, body, "Authorization", "Basic " + credentials);
+        return store.replicas().getFirst().ask(Cluster.START_TIMEOUT, method, path, body, "Authorization", "Basic " + credentials);
     }
 }

@@ -53,11 +53,11 @@ class RestartsUnderChecksIT {
 
         // The service follows at least one of them when it stops.
         for (Replica member : store.replicas()) {
-            restartUnderWrites(member, store.allBut(member).get(0));
+            restartUnderWrites(member, store.allBut(member).getFirst());
         }
 
         // when a value is stored while the service hangs, then the store shows that it breaks the constraint
-        Replica member = store.replicas().get(0);
+        Replica member = store.replicas().getFirst();
         orders.pause();
         Reply unchecked = put(member, REBATE + "?timeout=6s", "500");
         orders.resume();
@@ -113,7 +113,7 @@ class RestartsUnderChecksIT {
         Replica instance = new Replica("orders", Ports.free(), DIRECTORY.resolve("orders"),
                 Path.of(ThreeReplicas.required("cluster.orders")), LongLimits.JVM,
                 Map.of("quarkus.raft-config.follow", StoreMembers.followed(store), "quarkus.raft-config.application", "orders",
-                        "quarkus.raft-config.peer.secret", store.replicas().get(0).setting("quarkus.raft-config.peer.secret")));
+                        "quarkus.raft-config.peer.secret", store.replicas().getFirst().setting("quarkus.raft-config.peer.secret")));
         instance.set("quarkus.raft-config.data-dir", "");
         return instance;
     }

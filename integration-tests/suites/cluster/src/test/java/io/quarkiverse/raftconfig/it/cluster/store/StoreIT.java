@@ -53,7 +53,7 @@ class StoreIT {
     void getsItsUsersAndTheirRightsAtRunTime() {
         try (Replica store = store()) {
             // given the user of the page, and no password for admin
-            store.writeFile("config/application.properties", StorePage.blocks("Passwords").get(0));
+            store.writeFile("config/application.properties", StorePage.blocks("Passwords").getFirst());
             store.set("OLGA_PASSWORD", "of-olga");
             start(store);
 
@@ -97,7 +97,7 @@ class StoreIT {
     void theTokenOfAnOwnerNeedsAnOwnValueOnlyForTheSharedSecretsThatTheServiceReads() {
         try (Replica store = store(); Replica orders = process("orders", ThreeReplicas.app())) {
             // given a shared secret that the service reads, and one that it does not
-            store.writeFile("config/application.properties", StorePage.blocks("Passwords").get(0));
+            store.writeFile("config/application.properties", StorePage.blocks("Passwords").getFirst());
             store.set("OLGA_PASSWORD", "of-olga");
             store.set(ADMIN_PASSWORD, "of-admin");
             store.set("quarkus.raft-config.secrets.key", Cluster.secret());

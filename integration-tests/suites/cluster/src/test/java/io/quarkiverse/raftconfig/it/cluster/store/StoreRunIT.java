@@ -48,7 +48,7 @@ class StoreRunIT {
     void aServiceFollowsWithItsTokenAndItsValuesArePromoted() throws IOException {
         // given the lines that two stores have printed
         List<String> local = start("local", "store/run --no-build");
-        List<String> production = start("production", StorePage.blocks("Start a second store").get(0));
+        List<String> production = start("production", StorePage.blocks("Start a second store").getFirst());
         String exports = String.join("\n", local.subList(0, 3)) + "\n" + String.join("\n", production.subList(0, 3)) + "\n";
         Shell shell = new Shell(directory);
 
@@ -61,11 +61,11 @@ class StoreRunIT {
             service.awaitReady(Cluster.START_TIMEOUT);
             Files.createSymbolicLink(directory.resolve("src"), StorePage.ROOT.resolve("integration-tests/app/src"));
             List<String> blocks = StorePage.blocks("how-to/files.md", "Import the file of a service");
-            List<String> printed = (blocks.get(0) + "raft-config set shop.banner Hello --app orders").lines()
+            List<String> printed = (blocks.getFirst() + "raft-config set shop.banner Hello --app orders").lines()
                     .map(it -> shell.runChecked(exports + "echo y | " + it).success()).toList();
 
             // then it uses them
-            assertThat(printed.get(0)).contains("+ shop.banner: \"Welcome\"", "Keep these in the file:");
+            assertThat(printed.getFirst()).contains("+ shop.banner: \"Welcome\"", "Keep these in the file:");
             soon().until(() -> Api.injectedBanner(service), "Hello"::equals);
         }
 
@@ -89,7 +89,7 @@ class StoreRunIT {
         List<Integer> ports = Ports.free(2);
         Path output = directory.resolve(name + ".txt");
         List<String> arguments = new ArrayList<>(List.of(command.strip().split(" ")));
-        arguments.set(0, StorePage.ROOT.resolve(arguments.get(0)).toString());
+        arguments.set(0, StorePage.ROOT.resolve(arguments.getFirst()).toString());
         arguments.addAll(List.of("--port", ports.get(0).toString(), "--followers-port", ports.get(1).toString(), "--directory",
                 directory.resolve("the " + name).toString()));
         ProcessBuilder builder = new ProcessBuilder(arguments);

@@ -134,7 +134,7 @@ class StoreUnderLoadIT {
     }
 
     private static long revision() {
-        return read(CLUSTER.replicas().get(0), "/properties?limit=1").required("revision").asLong();
+        return read(CLUSTER.replicas().getFirst(), "/properties?limit=1").required("revision").asLong();
     }
 
     private static JsonNode read(Replica member, String target) {

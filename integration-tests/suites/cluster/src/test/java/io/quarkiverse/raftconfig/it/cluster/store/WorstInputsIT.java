@@ -269,7 +269,7 @@ class WorstInputsIT {
                     FileKind.PROPERTIES.write(new Shape(130, 1, 0, 59_000, 0))), 200);
             for (int i = 0; i < 100; i++) {
                 readers.add(RawRequest.of(TEAM, "GET", "/export?application=orders", JSON, "").open(member()));
-                assertThat(readers.get(readers.size() - 1).getInputStream().read()).isEqualTo('H');
+                assertThat(readers.getLast().getInputStream().read()).isEqualTo('H');
             }
             expect(RawRequest.of(TEAM, "GET", "/export?application=orders", JSON, ""), 429);
             expect(RawRequest.of("admin", "GET", "/backup", JSON, ""), 200);
@@ -319,6 +319,6 @@ class WorstInputsIT {
     }
 
     private Replica member() {
-        return cluster.replicas().get(0);
+        return cluster.replicas().getFirst();
     }
 }

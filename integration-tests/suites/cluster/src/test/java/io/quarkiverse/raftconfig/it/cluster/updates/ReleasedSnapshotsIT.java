@@ -57,7 +57,7 @@ class ReleasedSnapshotsIT {
 
     private static void writeMoreThanLogsHold(List<Replica> replicas) {
         for (int i = 0; i < 3 * LARGE_PROPERTIES; i++) {
-            Api.write(replicas.get(0), "shop.large-" + i % LARGE_PROPERTIES, i + "x".repeat(LARGE_VALUE_BYTES));
+            Api.write(replicas.getFirst(), "shop.large-" + i % LARGE_PROPERTIES, i + "x".repeat(LARGE_VALUE_BYTES));
         }
         for (Replica replica : replicas) {
             Api.at(replica).contentType(ContentType.JSON).body("{\"nodeId\": \"" + replica + "\"}")

@@ -90,7 +90,7 @@ class ReleasedVersionIT {
             }
 
             // and the watch has had every revision once
-            long last = Api.revision(replicas.get(0));
+            long last = Api.revision(replicas.getFirst());
             watch.awaitRevision(last);
             assertThat(watch.resets()).isZero();
             assertThat(watch.changes().keySet())

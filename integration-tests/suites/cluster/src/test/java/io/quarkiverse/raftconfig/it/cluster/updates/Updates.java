@@ -50,7 +50,7 @@ final class Updates {
     static void assertSame(List<Replica> replicas, String what) {
         long revision = replicas.stream().mapToLong(Api::revision).max().orElseThrow();
         String path = API + what + "?limit=1000&consistency=local&minRevision=" + revision;
-        JsonNode expected = replicated(replicas.get(0).get(path));
+        JsonNode expected = replicated(replicas.getFirst().get(path));
         assertThat(expected.path(what)).as("%s", expected).isNotEmpty();
         for (Replica replica : replicas) {
             assertThat(replicated(replica.get(path))).as("%s at %s", what, replica).isEqualTo(expected);
