@@ -8,6 +8,6 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 public final class EarlyConfigBuilder implements ConfigBuilder {
     @Override
     public SmallRyeConfigBuilder configBuilder(SmallRyeConfigBuilder builder) {
-        return builder.withInterceptors(EarlyReads.renewed());
+        return builder.withInterceptors(EarlyReads.renewed()).withDefaultValue(EarlyReads.ONLY_LISTED, "true");
     }
 }

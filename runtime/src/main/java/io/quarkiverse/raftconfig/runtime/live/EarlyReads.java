@@ -1,12 +1,11 @@
 package io.quarkiverse.raftconfig.runtime.live;
 
 import java.lang.StackWalker.StackFrame;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,7 +14,6 @@ import jakarta.annotation.Priority;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
-import io.quarkiverse.raftconfig.properties.name.ParsedName;
 import io.quarkiverse.raftconfig.runtime.schema.Schema;
 import io.quarkiverse.raftconfig.runtime.usage.PropertyReaderFinder;
 import io.smallrye.config.ConfigSourceInterceptor;
@@ -30,11 +28,17 @@ import io.smallrye.config.Priorities;
  */
 @Priority(Priorities.LIBRARY + 250)
 public final class EarlyReads implements ConfigSourceInterceptor {
+    /**
+     * A property that only this configuration has, and that no application knows. So code that asks for it reads whichever name
+     * is listed, for instance to log it. SmallRye Config lists names from a cache, which an interceptor does not see.
+     */
+    public static final String ONLY_LISTED = "raft-config.static-init";
+
     private static final long serialVersionUID = 1L;
-    /** Limits the time and the memory for code that keeps asking. */
-    private static final int WALKS_MAX = 10_000;
-    /** A system property of each JVM. Only code that goes through all names asks for it, for instance to log them. */
-    private static final String ONLY_LISTED = "java.specification.vendor";
+    /** After so many lookups, no further reader is searched for a name that has one. */
+    private static final int THOROUGH_LOOKUPS = 10_000;
+    /** So many callers identify a reader, because a listing and other lookups may share the methods that wrap the lookup. */
+    private static final int CALLERS = 5;
     /** They read for injection points and mappings, which are found in other ways. */
     private static final Pattern FRAMEWORK = Pattern
             .compile("io\\.smallrye\\..*|io\\.quarkus\\.(.*\\.)?runtime\\..*|io\\.quarkiverse\\.raftconfig\\.runtime\\..*");
@@ -42,12 +46,21 @@ public final class EarlyReads implements ConfigSourceInterceptor {
     /** Dev mode keeps this class, and builds a new configuration for each start. */
     private static volatile EarlyReads latest = new EarlyReads();
 
-    /** The places and the names. */
-    private final transient Set<Map.Entry<String, String>> lookups = new LinkedHashSet<>();
-    /** Gets the place and the name of each lookup. */
-    private transient BiConsumer<String, String> listener = (_, _) -> {
+    private final transient Map<List<Caller>, EarlyLookups> byCallers = new LinkedHashMap<>();
+    /** Gets each new reader. */
+    private transient Consumer<EarlyLookups> listener = _ -> {
     };
-    private int walks;
+    private long lookups;
+
+    private record Caller(String className, String method, int line) {
+        Caller(StackFrame frame) {
+            this(frame.getClassName(), frame.getMethodName(), frame.getLineNumber());
+        }
+
+        String place() {
+            return className + "#" + method + "()";
+        }
+    }
 
     private EarlyReads() {
     }
@@ -72,21 +85,63 @@ public final class EarlyReads implements ConfigSourceInterceptor {
     }
 
     private synchronized void note(String name) {
-        if (walks < WALKS_MAX) {
-            walks++;
-            StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).walk(EarlyReads::keepingCaller)
-                    .filter(place -> lookups.add(Map.entry(place, name))).ifPresent(place -> listener.accept(place, name));
+        if (++lookups > THOROUGH_LOOKUPS && hasReader(name)) {
+            return;
+        }
+        List<Caller> callers = stack().walk(EarlyReads::nearestCallers);
+        if (callers.isEmpty()) {
+            return;
+        }
+        EarlyLookups known = byCallers.get(callers);
+        if (known != null && (known.areOfListing() || known.include(name))) {
+            return;
+        }
+        if (stack().walk(EarlyReads::isKept)) {
+            EarlyLookups reader = known != null ? known : addReader(callers);
+            if (name.equals(ONLY_LISTED)) {
+                reader.markAsListing();
+            } else {
+                reader.add(name);
+            }
         }
     }
 
-    private static Optional<String> keepingCaller(Stream<StackFrame> stack) {
-        List<StackFrame> callers = stack.dropWhile(it -> !Config.class.isAssignableFrom(it.getDeclaringClass()))
-                .dropWhile(EarlyReads::passesOn).toList();
-        // A class is initialized only once, whatever has caused that.
-        boolean isKept = callers.stream().takeWhile(it -> !it.getMethodName().equals("<clinit>"))
-                .noneMatch(EarlyReads::createsForAWhile);
-        return callers.stream().findFirst().filter(it -> isKept && !FRAMEWORK.matcher(it.getClassName()).matches())
-                .map(it -> it.getClassName() + "#" + it.getMethodName() + "()");
+    private boolean hasReader(String name) {
+        return !name.equals(ONLY_LISTED) && byCallers.values().stream().anyMatch(it -> it.include(name));
+    }
+
+    private EarlyLookups addReader(List<Caller> callers) {
+        EarlyLookups reader = new EarlyLookups(callers.getFirst().place());
+        byCallers.put(callers, reader);
+        listener.accept(reader);
+        return reader;
+    }
+
+    private static StackWalker stack() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+    }
+
+    /** Empty if the framework asks. It reads only the top of the stack, so that a repeated lookup costs little. */
+    private static List<Caller> nearestCallers(Stream<StackFrame> stack) {
+        var frames = callersIn(stack).filter(it -> !passesOn(it)).iterator();
+        List<Caller> callers = new ArrayList<>();
+        while (callers.size() < CALLERS && frames.hasNext()) {
+            StackFrame frame = frames.next();
+            if (callers.isEmpty() && FRAMEWORK.matcher(frame.getClassName()).matches()) {
+                break;
+            }
+            callers.add(new Caller(frame));
+        }
+        return callers;
+    }
+
+    private static Stream<StackFrame> callersIn(Stream<StackFrame> stack) {
+        return stack.dropWhile(it -> !Config.class.isAssignableFrom(it.getDeclaringClass())).dropWhile(EarlyReads::passesOn);
+    }
+
+    /** A class is initialized only once, whatever has caused that. */
+    private static boolean isKept(Stream<StackFrame> stack) {
+        return callersIn(stack).takeWhile(it -> !it.getMethodName().equals("<clinit>")).noneMatch(EarlyReads::createsForAWhile);
     }
 
     /** Only the classes of the JDK have a module. */
@@ -100,14 +155,10 @@ public final class EarlyReads implements ConfigSourceInterceptor {
         return KeptValueTracker.constructsProxy(frame) || frame.getDeclaringClass() == BeanCreation.class;
     }
 
-    /** Hands over the lookups so far, and from now on each new one. */
+    /** Hands over the readers so far, and from now on each new one. */
     public synchronized void reportTo(PropertyReaderFinder readers, Schema schema) {
-        listener = (place, read) -> {
-            // Extensions read their settings again when the application starts. A listing does not show what is used.
-            if (!schema.isOfPlatform(read) && !lookups.contains(Map.entry(place, ONLY_LISTED))) {
-                readers.addEarlyCall(place, name -> name.equals(read) || ParsedName.of(name).listsAround().contains(read));
-            }
-        };
-        List.copyOf(lookups).forEach(it -> listener.accept(it.getKey(), it.getValue()));
+        // Extensions read their settings again when the application starts.
+        listener = reader -> readers.addEarlyCall(reader.place(), name -> reader.concern(name) && !schema.isOfPlatform(name));
+        List.copyOf(byCallers.values()).forEach(listener);
     }
 }

@@ -71,6 +71,7 @@ class EarlyInjectionTest {
             .overrideConfigKey("quarkus.raft-config.health.enabled", "false")
             .overrideConfigKey("early.expression", "${early.behind:0}")
             .overrideConfigKey("early.listed", "0")
+            .overrideConfigKey("early.routes.first", "0")
             .overrideConfigKey("early.place", DIRECTORY.toString())
             .overrideRuntimeConfigKey("quarkus.raft-config.data-dir", "${early.place}");
 
@@ -111,7 +112,9 @@ class EarlyInjectionTest {
     @CsvSource({ "early.feature, Gate#value", "early.part, Part#value", "early.product, Products#product(",
             "early.registering, Registering#value", "early.lookup, Gate#configure()", "early.zones[0], Gate#configure()",
             "early.constant, LookedUp#<clinit>()", "early.behind, Gate#configure()", "injected.size, Injected#size()",
-            "late.size, Late#size()" })
+            "late.size, Late#size()", "early.beside-vendor, Listing#banner()", "early.beside-listing, Listing#read()",
+            "early.routes.first, Listing#routes()", "early.after-many, Listing#afterManyLookups()",
+            "early.users.last, Listing#users()" })
     void aValueThatCannotArriveIsRejectedWithTheWayOut(String name, String place) {
         for (String parameters : List.of("dryRun=true", "dryRun=false")) {
             Response response = put(name, "30", parameters);
@@ -215,13 +218,61 @@ class EarlyInjectionTest {
         }
     }
 
-    /** Reads all properties before the node starts, as if to log them. */
+    /** Reads all properties before the node starts, as if to log them, and uses some. */
     @Provider
     public static class Listing implements DynamicFeature {
+        private static final int MANY = 11_000;
+
+        private final SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
+        private boolean hasRun;
+
         @Override
         public void configure(ResourceInfo resource, FeatureContext context) {
-            SmallRyeConfig config = ConfigProvider.getConfig().unwrap(SmallRyeConfig.class);
+            if (hasRun) {
+                return;
+            }
+            hasRun = true;
+            banner();
+            routes();
+            for (String name : config.getPropertyNames()) {
+                if (!name.startsWith("java.")) {
+                    read(name);
+                }
+            }
+            read("early.beside-listing");
+            afterManyLookups();
+            users();
             config.getPropertyNames().forEach(name -> context.property(name, config.getConfigValue(name)));
+        }
+
+        private void read(String name) {
+            config.getConfigValue(name);
+        }
+
+        private void banner() {
+            config.getConfigValue("java.specification.vendor");
+            config.getConfigValue("early.beside-vendor");
+        }
+
+        private void routes() {
+            for (String name : config.getPropertyNames()) {
+                if (name.startsWith("early.routes.")) {
+                    config.getConfigValue(name);
+                }
+            }
+        }
+
+        private void afterManyLookups() {
+            for (int i = 0; i < MANY; i++) {
+                config.getConfigValue("early.repeated");
+            }
+            config.getConfigValue("early.after-many");
+        }
+
+        private void users() {
+            for (int i = 0; i <= MANY; i++) {
+                config.getConfigValue("early.users." + (i < MANY ? i : "last"));
+            }
         }
     }
 
